@@ -42,7 +42,7 @@ use crate::advice::recommendation::first_error;
 use headroom_assess::assess::FailureResult;
 use headroom_assess::assess::checks::{Check, CheckState, Summary, SummaryStatus};
 use headroom_assess::assess::tolerance::Tolerance;
-use headroom_assess::assess::{Assessment, Basis, assess_target};
+use headroom_assess::assess::{Assessment, Basis, assess_intermediate};
 use headroom_assess::migration::schedule::ShutdownReason;
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
@@ -616,7 +616,7 @@ fn new_vm_hosts(assessment: &Assessment, first_new_group: usize) -> Vec<(String,
 
 /// Assesses an intermediate plan, whose verdict is not needed.
 fn assess_briefly(plan: &Plan, effort: Effort) -> Result<Assessment, Problem> {
-    assess_target(plan, 0, effort.at_most(Effort::BRIEF), &[]).map_err(first_error)
+    assess_intermediate(plan, effort.at_most(Effort::BRIEF)).map_err(first_error)
 }
 
 /// The obstacle that prevents the placed VMs from running, if any.

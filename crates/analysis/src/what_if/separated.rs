@@ -10,8 +10,9 @@ use headroom_model::edit::names::split_member;
 use headroom_model::edit::set_state;
 use headroom_model::model::{HostState, Power};
 use headroom_solver::cluster::{Cluster, Vm, VmIndex};
+use headroom_solver::validate;
 
-use super::assess_briefly;
+use super::first_error;
 use crate::advice::change::is_in_service;
 use crate::advice::recommendation::Baseline;
 use crate::advice::recommendation::edit::{Departure, EditedPlan};
@@ -35,7 +36,8 @@ pub(super) fn stop_separated_vms(
         return Ok(Vec::new());
     }
 
-    let cluster = assess_briefly(&during, baseline.effort)?.cluster;
+    let checked = validate::check(&during);
+    let cluster = checked.cluster.ok_or_else(|| first_error(checked.problems))?;
     let mut stopped = BTreeSet::new();
     for rule in (0..cluster.exclusion_groups.len() as u32).filter(|rule| cluster.is_hard(*rule)) {
         stopped.extend(surplus_members(&cluster, rule, &stopped));

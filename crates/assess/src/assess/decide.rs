@@ -49,6 +49,12 @@ pub fn assess_target(
     Decision::new(plan, effort, Some(failures), checked).run()
 }
 
+/// Like [`assess_target`] for no failure, for an intermediate plan whose verdict is not needed. It
+/// does not test whether one more VM fits, or which VMs would find no host after a failure.
+pub fn assess_intermediate(plan: &Plan, effort: Effort) -> Result<Assessment, Vec<Problem>> {
+    Decision { is_intermediate: true, ..Decision::new(plan, effort, Some(0), &[]) }.run()
+}
+
 impl Assessment {
     /// Lets a job accept the hosts that may not belong to the cluster, if no check depends on them.
     pub(super) fn test_without_questioned_hosts(&mut self, plan: &Plan, effort: Effort) {
@@ -71,6 +77,7 @@ struct Decision<'a> {
     full_effort: Effort,
     /// The only level to compute, if not all up to the target.
     only_level: Option<u32>,
+    is_intermediate: bool,
     checked: Vec<CheckedPlacement>,
     problems: Vec<Problem>,
 }
@@ -87,6 +94,7 @@ impl<'a> Decision<'a> {
             short_effort: effort.to_decide(plan),
             full_effort: effort,
             only_level,
+            is_intermediate: false,
             checked: checked.to_vec(),
             problems: Vec::new(),
         }
@@ -117,6 +125,10 @@ impl<'a> Decision<'a> {
         assessment.best_case.headroom =
             placement::headroom(cluster, cluster.failures, &assessment.best_case.planned, effort);
         assessment.derive_results(plan, &self.checked, effort);
+        if !self.is_intermediate {
+            assessment.check_one_more(plan, effort);
+        }
+        assessment.migration = restarts::downtimes(plan, &assessment, !self.is_intermediate);
         assessment.test_without_questioned_hosts(plan, self.full_effort);
         self.problems.extend(timeout::warnings(plan, &assessment.migration));
         assessment
@@ -202,7 +214,7 @@ fn meets_target(state: &PlacementState, levels: &[Level]) -> bool {
 }
 
 impl Assessment {
-    /// Derives the checks and the migration times from the placement and its levels.
+    /// Derives the checks from the placement and its levels.
     fn derive_results(&mut self, plan: &Plan, checked: &[CheckedPlacement], effort: Effort) {
         let (cluster, placement, levels) = (&self.cluster, &self.placement, &self.levels);
         self.blame_for_loss = blocking_rules::for_restart(plan, cluster, placement, levels, effort);
@@ -219,7 +231,5 @@ impl Assessment {
         self.best_case.blocking_rules =
             blocking_rules::for_placement(plan, &self.best_case.planned, effort);
         self.evaluate_checks(plan, checked, effort);
-        self.check_one_more(plan, effort);
-        self.migration = restarts::downtimes(plan, self);
     }
 }

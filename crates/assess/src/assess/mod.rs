@@ -56,7 +56,7 @@ use headroom_solver::validate;
 pub use best_case::BestCase;
 pub use capacity_only::CapacityOnly;
 use completion::complete_placement;
-pub use decide::{assess, assess_knowing, assess_target};
+pub use decide::{assess, assess_intermediate, assess_knowing, assess_target};
 pub use failure::{FailureRank, FailureResult, Failures, RankedFailure, RestartBlocker};
 pub use levels::CapacityLevels;
 pub use restart_headroom::{RestartHeadroom, RestartLimit};

@@ -56,7 +56,7 @@ fn are_restarts_proved(cluster: &Cluster, levels: &[Level]) -> bool {
 }
 
 /// The downtime of the VMs of each group, without a restart time for those that stay down or have no host.
-pub(super) fn downtimes(plan: &Plan, assessment: &Assessment) -> Vec<VmTimes> {
+pub(super) fn downtimes(plan: &Plan, assessment: &Assessment, tests_failures: bool) -> Vec<VmTimes> {
     let (cluster, placement, failures) =
         (&assessment.cluster, &assessment.placement, assessment.tested_failures());
     let mut times = downtimes_ignoring_capacity(plan, cluster);
@@ -80,7 +80,7 @@ pub(super) fn downtimes(plan: &Plan, assessment: &Assessment) -> Vec<VmTimes> {
     let needs_simulation = !are_restarts_proved(cluster, &assessment.levels)
         || assessment.restart.state == RestartState::Fail;
     let (state, predict) = (LazyCell::new(|| assessment.placement_state()), failures.predictor());
-    for host in cluster.hosts_in_service().filter(|_| needs_simulation) {
+    for host in cluster.hosts_in_service().filter(|_| tests_failures && needs_simulation) {
         let mut outcome = FailureOutcome::simulate_in(
             &state,
             placement,

@@ -133,14 +133,14 @@ impl<'a> CountedRecovery<'a> {
         }
     }
 
-    /// About the steps that [`CountedRecovery::overloads`] takes.
+    /// About the steps that [`CountedRecovery::worst_overloads`] takes.
     pub(super) fn steps(&self) -> usize {
         let starts: usize = self.classes.iter().map(|class| class.starts.len()).sum();
         (starts + 1) * self.layout.cluster.hosts.len()
     }
 
-    /// The overloads that the bound does not rule out, the worst first.
-    pub(super) fn overloads(&mut self) -> Vec<Overload> {
+    /// Up to `limit` overloads that the bound does not rule out, the worst first.
+    pub(super) fn worst_overloads(&mut self, limit: usize) -> Vec<Overload> {
         let simulator = self.layout.simulator;
         let key = |start: &Start| (-start.memory, simulator.orders[0].ranks[start.vm]);
         for class in &mut self.classes {
@@ -155,9 +155,17 @@ impl<'a> CountedRecovery<'a> {
             [ranks, of_online(&|host| tier.max_counts[host] + self.pinned[host])]
         }));
         let sums = self.sums_of_largest();
-        let mut overloads: Vec<Overload> =
-            self.online.iter().filter_map(|host| self.overload(*host, &sums)).collect();
-        sort_by_key(&mut overloads, |found| (-found.excess, simulator.nodes[found.host].name_rank));
+        let mut overloads: Vec<Overload> = Vec::new();
+        let mut competition = Competition { host: HostIndex(0), classes: Vec::new(), vms_by_tier: Vec::new() };
+        for host in &self.online {
+            let min_excess = overloads.get(limit - 1).map_or(1, |last| last.excess);
+            if let Some(found) = self.overload(*host, &sums, min_excess, &mut competition) {
+                overloads.push(found);
+                let name_rank = |host: HostIndex| simulator.nodes[host].name_rank;
+                sort_by_key(&mut overloads, |found| (-found.excess, name_rank(found.host)));
+                overloads.truncate(limit);
+            }
+        }
         overloads
     }
 
@@ -173,33 +181,49 @@ impl<'a> CountedRecovery<'a> {
         sums
     }
 
-    fn overload(&self, host: HostIndex, sums: &[i64]) -> Option<Overload> {
+    /// The overload of one host. It may be `None` if its excess is less than `min_excess`.
+    fn overload(
+        &self,
+        host: HostIndex,
+        sums: &[i64],
+        min_excess: i64,
+        competition: &mut Competition,
+    ) -> Option<Overload> {
         let free = self.free[host].max(0);
         let is_unusable =
             self.classes.iter().any(|class| class.candidates.unusable.contains(&host));
-        let harmless = if is_unusable { 0 } else { sums.partition_point(|sum| *sum <= free) };
-        if harmless == sums.len() {
-            return None;
-        }
-        let competition = self.competition(host);
-        // Bisect for the most starts that the host can get. Usually the first test ends the search.
+        let count_below = |excess: i64| {
+            if is_unusable { 0 } else { sums.partition_point(|sum| *sum - free < excess) }
+        };
+        let (harmless, needed) = (count_below(1), count_below(min_excess) + 1);
+        (needed <= sums.len()).then_some(())?;
+        self.set_competition(host, competition);
+        // Usually this test ends the search.
+        let may_be_last = |index: &usize| {
+            self.may_arrive(&self.classes[*index].candidates, competition, needed, needed)
+        };
+        competition.classes.iter().any(may_be_last).then_some(())?;
+        // Bisect for the most starts that the host can get.
         let (mut possible, mut impossible, mut count) = (harmless, sums.len() + 1, harmless + 1);
         while possible + 1 < impossible {
-            match self.largest_arrivals(&competition, count) {
+            match self.largest_arrivals(competition, count) {
                 Some(_) => possible = count,
                 None => impossible = count,
             }
             count = possible.midpoint(impossible);
         }
         (harmless + 1..=possible).rev().find_map(|count| {
-            let arrivals = self.largest_arrivals(&competition, count)?;
+            let arrivals = self.largest_arrivals(competition, count)?;
             let excess = arrivals.iter().map(|start| self.weight(*start, host)).sum::<i64>() - free;
             (excess > 0).then_some(Overload { host, arrivals, excess })
         })
     }
 
-    fn competition(&self, host: HostIndex) -> Competition {
-        let (mut classes, mut vms_by_tier) = (Vec::new(), vec![0; self.tiers.len()]);
+    fn set_competition(&self, host: HostIndex, competition: &mut Competition) {
+        let Competition { classes, vms_by_tier, .. } = competition;
+        classes.clear();
+        vms_by_tier.clear();
+        vms_by_tier.resize(self.tiers.len(), 0);
         for (index, class) in self.classes.iter().enumerate() {
             let hosts = self.hosts(&class.candidates);
             if class.candidates.hosts.is_none() || hosts.contains(&host) {
@@ -211,7 +235,7 @@ impl<'a> CountedRecovery<'a> {
                     .for_each(|vms| *vms += class.vm_count);
             }
         }
-        Competition { host, classes, vms_by_tier }
+        competition.host = host;
     }
 
     /// The heaviest `count` starts that a host may get, in their order. `None` if it gets fewer.

@@ -7,7 +7,6 @@
 //! Source: Microsoft, "Understanding Hyper-V Virtual Machine (VM) Failover Policies". The order of
 //! the VMs is not documented.
 
-use headroom_model::base::sorting::sort_by_key;
 use headroom_solver::cluster::HostIndex;
 
 use super::greedy::{HostRule, Recovery};
@@ -15,7 +14,6 @@ use super::layout::Layout;
 use super::prediction::Prediction;
 
 pub(super) fn simulate(layout: &Layout, failed: &[HostIndex], order: usize) -> Prediction {
-    let mut queue = layout.batches_in_order(failed, order);
-    sort_by_key(&mut queue, |batch| batch.priority);
+    let queue = layout.batches_in_order(failed, order, |batch| batch.priority as i64);
     Recovery::new(layout, failed).finish(&queue, HostRule::FewestVms)
 }

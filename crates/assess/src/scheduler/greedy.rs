@@ -6,7 +6,6 @@
 //! Invariant: the loop never revises a decision, and chooses only hosts that have the capacity and
 //! satisfy the hard rules.
 
-use headroom_model::base::sorting::sort_by;
 use headroom_solver::cluster::{Claim, Dimension, FreeCapacity, HostIndex};
 
 use super::layout::{Layout, RestartBatch};
@@ -19,12 +18,12 @@ pub(super) enum HostRule {
     FewestVms,
 }
 
-/// A host's place under a [`HostRule`]. The lowest is the best.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct HostRank {
-    cost: i64,
-    name_rank: u32,
-    host: HostIndex,
+/// A host's place under a [`HostRule`]. The highest is the best. It has the negated cost in its high
+/// 64 bits, then the complement of the name's rank, and then the host.
+type HostRank = i128;
+
+fn ranked_host(rank: HostRank) -> HostIndex {
+    HostIndex(rank as u32)
 }
 
 /// The state of the surviving hosts while VMs restart.
@@ -72,13 +71,13 @@ impl<'a> Recovery<'a> {
 
     /// Starts a batch on a host, or leaves it down.
     pub(super) fn start(&mut self, batch: &RestartBatch, host: Option<HostIndex>) {
-        for vm in self.layout.members(batch.unit) {
-            self.decisions.push((vm, host));
-            if let Some(host) = host {
-                self.vm_counts[host] += 1;
-            }
+        let earlier = self.decisions.len();
+        match batch.sole_vm {
+            Some(vm) => self.decisions.push((vm, host)),
+            None => self.decisions.extend(self.layout.members(batch.unit).map(|vm| (vm, host))),
         }
         if let Some(host) = host {
+            self.vm_counts[host] += (self.decisions.len() - earlier) as u32;
             for free in std::iter::once(&mut self.hard).chain(&mut self.soft) {
                 free.put(&batch.claim, host, 1);
             }
@@ -93,17 +92,18 @@ impl<'a> Recovery<'a> {
         // The hosts stay sorted, the best last, so that most batches need to look at only one.
         let mut ranking: Vec<HostRank> =
             self.hard.open_hosts().map(|host| self.rank(host, rule)).collect();
-        sort_by(&mut ranking, |a, b| b.cmp(a));
+        ranking.sort_unstable();
+        self.decisions.reserve(queue.len());
         for batch in queue {
             let position = match self.preferred_host(batch) {
-                Some(host) => ranking.iter().position(|rank| rank.host == host),
+                Some(host) => ranking.iter().position(|rank| ranked_host(*rank) == host),
                 None => self.best_position(batch, &ranking),
             };
-            let host = position.map(|position| ranking.remove(position).host);
+            let host = position.map(|position| ranked_host(ranking.remove(position)));
             self.start(batch, host);
             if let Some(host) = host {
                 let rank = self.rank(host, rule);
-                ranking.insert(ranking.partition_point(|other| *other > rank), rank);
+                ranking.insert(ranking.partition_point(|other| *other < rank), rank);
             }
         }
     }
@@ -113,15 +113,16 @@ impl<'a> Recovery<'a> {
             HostRule::MostFreeMemory => -self.hard.on_host(host)[Dimension::Memory],
             HostRule::FewestVms => i64::from(self.vm_counts[host]),
         };
-        HostRank { cost, name_rank: self.layout.simulator.nodes[host].name_rank, host }
+        let name_rank = self.layout.simulator.nodes[host].name_rank;
+        (i128::from(-cost) << 64) + (i128::from(!name_rank) << 32) + i128::from(host.0)
     }
 
     /// The position of the best host that can take a batch. Soft rules come first.
     fn best_position(&self, batch: &RestartBatch, ranking: &[HostRank]) -> Option<usize> {
         let mut best_accepting = None;
         for (position, rank) in ranking.iter().enumerate().rev() {
-            if self.hard.accepts(&batch.claim, rank.host) {
-                if !self.breaks_soft_rule(batch, rank.host) {
+            if self.hard.accepts(&batch.claim, ranked_host(*rank)) {
+                if !self.breaks_soft_rule(batch, ranked_host(*rank)) {
                     return Some(position);
                 }
                 best_accepting.get_or_insert(position);

@@ -14,6 +14,8 @@ use super::simulator::Simulator;
 #[derive(Debug, Clone)]
 pub(super) struct RestartBatch<'a> {
     pub(super) unit: UnitIndex,
+    /// The unit's VM, if it has only one.
+    pub(super) sole_vm: Option<VmIndex>,
     /// Their demand and constraints on the restart host.
     pub(super) claim: Claim,
     pub(super) priority: Priority,
@@ -197,6 +199,7 @@ impl<'a> Layout<'a> {
         let Some(priority) = priority else { return };
         let batch = RestartBatch {
             unit,
+            sole_vm: if let [vm] = cluster.unit(unit).vms[..] { Some(vm) } else { None },
             claim: Claim { demand, ..cluster.restarted_claim(cluster.unit(unit).kind).clone() },
             priority,
             is_required: kind.restarts,
@@ -283,6 +286,11 @@ impl<'a> Layout<'a> {
         if self.simulator.is_drain { &[] } else { hosts }
     }
 
+    /// The number of VMs that have a host.
+    pub(super) fn hosted_vm_count(&self) -> usize {
+        self.vm_counts.iter().sum::<u32>() as usize
+    }
+
     /// The host of a VM.
     pub(super) fn host_of(&self, vm: VmIndex) -> Option<HostIndex> {
         self.placement.host_of(self.cluster.vms[vm].unit?)
@@ -335,17 +343,25 @@ impl<'a> Layout<'a> {
         batches
     }
 
-    /// The same batches in one of the simulator's start orders.
+    /// The same batches by ascending key, and then in one of the simulator's start orders.
     pub(super) fn batches_in_order(
         &self,
         failed: &[HostIndex],
         order: usize,
+        key: impl Fn(&RestartBatch) -> i64,
     ) -> Vec<&RestartBatch<'a>> {
-        let (mut batches, order) = (self.restart_batches(failed), &self.simulator.orders[order]);
-        headroom_model::base::sorting::sort_by_key(&mut batches, |batch| {
-            order.unit_rank(self.cluster, batch.unit)
-        });
-        batches
+        let order = &self.simulator.orders[order];
+        let batches = Vec::from_iter(failed.iter().flat_map(|host| &self.batches[*host]));
+        // Each entry has the key in its high 64 bits, then the rank, and then the batch's position.
+        let mut entries = Vec::from_iter(batches.iter().zip(0_u32..).map(|(batch, position)| {
+            let rank = match batch.sole_vm {
+                Some(vm) => order.ranks[vm],
+                None => order.unit_rank(self.cluster, batch.unit).unwrap_or(0),
+            };
+            (i128::from(key(batch)) << 64) + (i128::from(rank) << 32) + i128::from(position)
+        }));
+        entries.sort_unstable();
+        entries.into_iter().map(|entry| batches[entry as u32 as usize]).collect()
     }
 
     /// The VMs of a unit that the platform tries to restart.

@@ -293,6 +293,11 @@ impl Simulator {
         (self.orders[0].ranks[vm] as usize) < self.known_turns
     }
 
+    /// The other VMs, by name.
+    pub(super) fn without_known_turn(&self) -> &[VmIndex] {
+        &self.orders[0].vms[self.known_turns..]
+    }
+
     /// Whether the scheduler stops running VMs of a lower priority when capacity is short.
     pub(super) fn preempts(&self) -> bool {
         self.preempts && self.checks_capacity()

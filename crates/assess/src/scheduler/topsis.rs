@@ -101,7 +101,7 @@ impl Ranking {
         vm: Pair,
         candidates: impl Iterator<Item = usize> + Clone,
     ) -> Option<usize> {
-        let equal_nodes = self.equal_nodes.as_mut();
+        let equal_nodes = self.equal_nodes.as_ref();
         let winner = equal_nodes
             .and_then(|equal| equal.clear_winner(&self.nodes, vm, candidates.clone()))
             .or_else(|| best(&mut self.nodes, vm, candidates))?;

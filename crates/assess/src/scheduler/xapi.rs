@@ -26,26 +26,13 @@ fn is_best_effort(batch: &RestartBatch) -> bool {
     batch.priority >= Priority::Low
 }
 
-/// The batches of the failed hosts from the largest to the smallest, and then by name.
-fn largest_first<'a>(
-    layout: &'a Layout<'a>,
-    failed: &[HostIndex],
-) -> impl Iterator<Item = &'a RestartBatch<'a>> {
-    let (order, mut queue) = (&layout.simulator.orders[0], Vec::new());
-    for batch in failed.iter().flat_map(|host| &layout.batches[*host]) {
-        queue.push(((-batch.memory(), order.unit_rank(layout.cluster, batch.unit)), batch));
-    }
-    sort_by_key(&mut queue, |(key, _)| *key);
-    queue.into_iter().map(|(_, batch)| batch)
-}
-
 /// The state once the protected VMs have started, and the other VMs.
 fn start_protected<'a>(
     layout: &'a Layout<'a>,
     failed: &'a [HostIndex],
 ) -> (Recovery<'a>, Vec<&'a RestartBatch<'a>>) {
-    let (mut protected, others): (Vec<_>, Vec<_>) = largest_first(layout, failed)
-        .partition(|batch| batch.is_required && !is_best_effort(batch));
+    let mut protected = layout.batches_in_order(failed, 0, |batch| -batch.memory());
+    let others = protected.extract_if(.., |batch| !batch.is_required || is_best_effort(batch)).collect();
     let start = |queue: &[&RestartBatch]| {
         let mut state = Recovery::new(layout, failed);
         state.start_all(queue, RULE);

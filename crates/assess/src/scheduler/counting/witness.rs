@@ -77,8 +77,19 @@ impl Dealer<'_> {
 
     /// The position of a start that raises the count of `rival`, or else of any host but the target.
     fn filler(&self, others: &[StartIndex], rival: HostIndex) -> Option<usize> {
-        let direct = others.iter().rposition(|start| self.choice(*start) == Some(rival));
-        direct.or_else(|| others.iter().rposition(|start| self.choice(*start) != Some(self.target)))
+        // The starts of one class are neighbors, and have the same choice.
+        let (mut end, mut indirect) = (others.len(), None);
+        for alike in others.chunk_by(|a, b| a.0 == b.0).rev() {
+            let choice = self.choice(alike[0]);
+            if choice == Some(rival) {
+                return Some(end - 1);
+            }
+            if choice != Some(self.target) {
+                indirect.get_or_insert(end - 1);
+            }
+            end -= alike.len();
+        }
+        indirect
     }
 
     /// The host that a start would get now.
@@ -88,13 +99,15 @@ impl Dealer<'_> {
         let is_open = |host: &HostIndex| {
             candidates.rule.is_none_or(|rule| !self.taken.contains(&(rule, *host)))
         };
-        self.recovery.hosts(candidates).iter().copied().filter(is_open).min_by_key(|host| {
-            let counts = if *host == self.target { &tier.min_counts } else { &tier.max_counts };
-            (
-                counts[*host] + self.received[*host],
-                self.recovery.layout.simulator.nodes[*host].name_rank,
-            )
-        })
+        let nodes = &self.recovery.layout.simulator.nodes;
+        // A key has the count in its high 32 bits, then the name's rank, and then the host.
+        let key = |host: HostIndex| {
+            let counts = if host == self.target { &tier.min_counts } else { &tier.max_counts };
+            let count = counts[host] + self.received[host];
+            (count << 32) + (i64::from(nodes[host].name_rank) << 16) + i64::from(host.0)
+        };
+        let lowest = self.recovery.hosts(candidates).iter().copied().filter(is_open).map(key).min()?;
+        Some(HostIndex((lowest as u16).into()))
     }
 
     fn start(&mut self, index: StartIndex) {

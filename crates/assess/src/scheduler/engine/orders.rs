@@ -6,7 +6,6 @@
 //! Invariant: a reported failure comes from a simulation. It is certain only if no order that was
 //! tried succeeds.
 
-use headroom_model::base::sorting::sort_by_key;
 use headroom_solver::cluster::{HostIndex, VmIndex};
 
 use super::{Engine, Judgment, SchedulerModel};
@@ -48,12 +47,12 @@ impl Engine<'_> {
                 return Some(Judgment::OverBudget);
             }
             is_complete &= counted.is_complete;
-            let overloads = counted.overloads();
+            let overloads = counted.worst_overloads(MAX_CONSTRUCTED_ORDERS);
             if overloads.is_empty() && !counted.is_doubtful {
                 continue;
             }
             let unordered = self.unordered_vms(model, failed);
-            for overload in overloads.iter().take(MAX_CONSTRUCTED_ORDERS) {
+            for overload in &overloads {
                 let order = self.around(&counted.order_for(overload), &unordered, overload.host);
                 if let Some(judgment) = self.fault_in(model, &order, failed, budget) {
                     return Some(judgment);
@@ -117,26 +116,30 @@ impl Engine<'_> {
         failed: &[HostIndex],
     ) -> Vec<VmIndex> {
         let layout = &self.layout;
-        let mut vms = match model {
-            SchedulerModel::Proxmox(manager) => manager.recovery_order(layout, failed, 0).collect(),
-            _ => {
-                let mut all = layout.simulator.orders[0].vms.clone();
-                all.retain(|vm| layout.host_of(*vm).is_some());
-                all
-            }
-        };
-        vms.retain(|vm| !layout.simulator.has_known_turn(*vm));
+        if let SchedulerModel::Proxmox(manager) = model {
+            let vms = manager.recovery_order(layout, failed, 0);
+            return vms.filter(|vm| !layout.simulator.has_known_turn(*vm)).collect();
+        }
+        let mut vms = layout.simulator.without_known_turn().to_vec();
+        if layout.hosted_vm_count() < layout.cluster.vms.len() {
+            vms.retain(|vm| layout.host_of(*vm).is_some());
+        }
         vms
     }
 
     /// Completes an order of starts. The running VMs of `host` come last, and all others first.
     fn around(&self, starts: &[VmIndex], unordered: &[VmIndex], host: HostIndex) -> Vec<VmIndex> {
-        let mut sorted = starts.to_vec();
-        sort_by_key(&mut sorted, |vm| *vm);
-        let others = unordered.iter().copied().filter(|vm| sorted.binary_search(vm).is_err());
-        let (last, first): (Vec<_>, Vec<_>) =
-            others.partition(|vm| self.layout.host_of(*vm) == Some(host));
-        [&first[..], starts, &last].concat()
+        let mut is_first = vec![true; self.layout.cluster.vms.len()];
+        for vm in starts {
+            is_first[*vm] = false;
+        }
+        let (mut order, mut last) = (Vec::with_capacity(unordered.len()), Vec::new());
+        for &vm in unordered.iter().filter(|vm| is_first[**vm]) {
+            if self.layout.host_of(vm) == Some(host) { &mut last } else { &mut order }.push(vm);
+        }
+        order.extend_from_slice(starts);
+        order.append(&mut last);
+        order
     }
 
     /// The judgment for one order, unless the recovery succeeds in it.
@@ -174,8 +177,7 @@ impl Engine<'_> {
             }
             SchedulerModel::Pacemaker(settings) => {
                 budget.spend(CIB_STEPS_PER_VM * layout.cluster.vms.len())?;
-                let cib = self.cib.as_ref()?.reordered(layout, order);
-                pacemaker::simulate(layout, &cib, failed, *settings, budget)
+                pacemaker::simulate_in(layout, self.cib.as_ref()?, order, failed, *settings, budget)
             }
             _ => self.run(model, 0, failed, budget),
         }

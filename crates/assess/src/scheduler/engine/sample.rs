@@ -114,15 +114,18 @@ impl Engine<'_> {
         let memory = |vm: &VmIndex| layout.restart_demand(*vm)[Dimension::Memory];
         let restarts =
             |vm: &VmIndex| layout.host_of(*vm).is_some_and(|host| failed.contains(&host));
-        let (mut starts, others): (Vec<_>, Vec<_>) =
-            self.unordered_vms(model, failed).into_iter().partition(restarts);
+        let mut order = self.unordered_vms(model, failed);
+        let mut starts = Vec::from_iter(order.extract_if(.., |vm| restarts(vm)));
         sort_by_key(&mut starts, |vm| -memory(vm));
         if memory(starts.first()?) == memory(starts.last()?) {
             return None;
         }
         let last = self.take_first_of_each_priority(&mut starts);
+        let others = order.len();
         let mut run = |starts: &[VmIndex]| {
-            self.run_in(model, &[&others[..], starts, &last].concat(), failed, budget)
+            order.truncate(others);
+            order.extend(starts.iter().chain(&last));
+            self.run_in(model, &order, failed, budget)
         };
         let leveled = run(&starts)?;
         if !leveled.succeeds() {

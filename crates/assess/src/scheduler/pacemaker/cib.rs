@@ -31,12 +31,15 @@ use crate::scheduler::order::StartOrder;
 
 /// The stickiness that is assumed without an import.
 const STICKINESS: i32 = 100;
+const NO_RESOURCE: usize = usize::MAX;
 
 /// The resources, nodes and constraints before a transition.
 #[derive(Clone, Default)]
 pub struct Cib<'a> {
     pub(super) imported: Option<&'a ImportedConfig>,
     pub(super) resources: Vec<Resource>,
+    /// The resource of each VM, or `NO_RESOURCE`. Empty in an imported or reordered configuration.
+    by_vm: Vec<usize>,
     /// In an imported cluster, each resource has a profile of its own.
     pub(super) profiles: Vec<Profile<'a>>,
     /// The resources outside of groups, by descending priority.
@@ -159,32 +162,41 @@ impl<'a> Cib<'a> {
         for resource in &top_level {
             by_profile[self.resources[*resource].profile].push(*resource);
         }
-        // There are few priorities, so a pass for each is faster than a sort.
-        let priorities = set_of(self.profiles.iter().map(|profile| Reverse(profile.priority)));
-        if priorities.len() > 1 {
-            let unsorted = std::mem::replace(&mut top_level, Vec::with_capacity(self.resources.len()));
-            for Reverse(priority) in priorities {
-                let has_it = |resource: &&usize| self.profile(**resource).priority == priority;
-                top_level.extend(unsorted.iter().filter(has_it));
-            }
+        (self.top_level, self.by_profile) = (self.by_priority(top_level), Rc::new(by_profile));
+    }
+
+    /// Sorts resources by descending priority, and keeps their order otherwise.
+    pub(super) fn by_priority(&self, resources: Vec<usize>) -> Vec<usize> {
+        if self.profiles.iter().all(|profile| profile.priority == self.profiles[0].priority) {
+            return resources;
         }
-        (self.top_level, self.by_profile) = (top_level, Rc::new(by_profile));
+        // There are few priorities, so a pass for each is faster than a sort.
+        let mut sorted = Vec::with_capacity(resources.len());
+        for priority in set_of(self.profiles.iter().map(|profile| profile.priority)).iter().rev() {
+            let has_it = |resource: &&usize| self.profile(**resource).priority == *priority;
+            sorted.extend(resources.iter().filter(has_it));
+        }
+        sorted
+    }
+
+    /// The resources of these VMs. `None` unless those are all resources of a configuration that is
+    /// derived from a plan.
+    pub(super) fn resources_in_order(&self, vms: &[VmIndex]) -> Option<Vec<usize>> {
+        (!self.by_vm.is_empty()).then_some(())?;
+        let mut resources = Vec::from_iter(vms.iter().map(|vm| self.by_vm[*vm]));
+        if resources.len() > self.resources.len() {
+            resources.retain(|resource| *resource != NO_RESOURCE);
+        }
+        let has_all = resources.len() == self.resources.len() && !resources.contains(&NO_RESOURCE);
+        has_all.then_some(resources)
     }
 
     /// This configuration in another order of all VMs that have a host and were not imported. One that is
     /// derived from a plan only renumbers its resources.
     pub fn reordered(&self, layout: &Layout<'a>, vms: &[VmIndex]) -> Cib<'a> {
-        let mut by_vm = vec![usize::MAX; layout.cluster.vms.len()];
-        for (index, resource) in self.resources.iter().enumerate() {
-            if let Some(vm) = resource.vm {
-                by_vm[vm] = index;
-            }
-        }
-        let mut old_indices = Vec::from_iter(vms.iter().map(|vm| by_vm[*vm]));
-        old_indices.retain(|index| *index != usize::MAX);
-        if self.imported.is_some() || old_indices.len() != self.resources.len() {
+        let Some(old_indices) = self.resources_in_order(vms) else {
             return Cib::in_order(layout, &StartOrder::new(layout.cluster, vms.to_vec()));
-        }
+        };
         let mut new_indices = vec![0; old_indices.len()];
         for (new, old) in old_indices.iter().enumerate() {
             new_indices[*old] = new;
@@ -302,8 +314,7 @@ impl<'a> Cib<'a> {
         vm: VmIndex,
         preferred: &'a [HostIndex],
     ) -> Option<()> {
-        self.imported.is_none().then_some(())?;
-        let resource = self.resources.iter().position(|resource| resource.vm == Some(vm))?;
+        let resource = *self.by_vm.get(vm.position()).filter(|found| **found != NO_RESOURCE)?;
         let shared_profile = self.resources[resource].profile;
         self.profiles[shared_profile].sole_resource.is_none().then_some(())?;
         // Give the VM a copy of the profile, so that the other VMs keep their preferences.
@@ -355,6 +366,7 @@ impl<'a> Cib<'a> {
     /// Appends the resource of a VM to a configuration that is derived from a plan.
     fn push_vm(&mut self, layout: &Layout, order: &StartOrder, vm: VmIndex, profile: usize) {
         let (rank, slot, control) = (order.ranks[vm], self.resources.len() as u32, Control::Managed);
+        self.by_vm[vm] = self.resources.len();
         self.resources.push(Resource { vm: Some(vm), profile, rank, slot, control });
         let demands = [layout.running_demand(vm).0, layout.restart_demand(vm).0];
         Rc::make_mut(&mut self.demands).extend_from_slice(demands.as_flattened());
@@ -387,6 +399,7 @@ impl<'a> Cib<'a> {
         // Each entry is a priority and the index of its profile.
         let mut previous: Vec<Option<(i32, usize)>> = vec![None; capacity.len()];
         cib.resources.reserve(managed.len());
+        cib.by_vm = vec![NO_RESOURCE; cluster.vms.len()];
         cib.demands = Rc::new(Vec::with_capacity(2 * Dimension::COUNT * managed.len()));
         for (position, vm) in managed.into_iter().enumerate() {
             let profile = Profile {

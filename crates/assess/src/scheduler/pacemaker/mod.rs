@@ -34,8 +34,9 @@ mod shortcuts;
 mod simple_sets;
 mod tournament;
 mod transition;
+mod turns;
 
-use headroom_solver::cluster::HostIndex;
+use headroom_solver::cluster::{HostIndex, VmIndex};
 
 use super::budget::Budget;
 use super::layout::Layout;
@@ -44,6 +45,7 @@ use choices::Choices;
 pub use cib::Cib;
 pub use settings::{Settings, Strategy};
 use transition::Transition;
+use turns::Turns;
 
 /// The maximum number of combinations of undetermined choices that are simulated for one failure.
 const MAX_RUNS: usize = 128;
@@ -81,6 +83,24 @@ pub fn simulate(
     Some(reported)
 }
 
+/// Like [`simulate`], for an order of all VMs that have a host and were not imported.
+pub fn simulate_in<'a>(
+    layout: &Layout<'a>,
+    cib: &Cib<'a>,
+    order: &[VmIndex],
+    failed: &[HostIndex],
+    settings: Settings,
+    budget: &mut Budget,
+) -> Option<Prediction> {
+    let Some(turns) = Turns::new(cib, order, settings.strategy) else {
+        return simulate(layout, &cib.reordered(layout, order), failed, settings, budget);
+    };
+    let choices = &mut Choices::default();
+    let outcome = Transition::run(layout, cib, &turns, failed, settings, choices, budget)?;
+    let is_exact = !cib.is_approximate && choices.is_empty();
+    Some(Prediction { is_exact, ..outcome.prediction(layout, cib, failed) })
+}
+
 /// The state that an imported cluster reaches with all hosts up. `None` if nothing changes.
 pub(super) fn settle<'a>(layout: &Layout, cib: &Cib<'a>, settings: Settings) -> Option<Cib<'a>> {
     cib.imported?;
@@ -102,7 +122,7 @@ fn run_transitions<'a>(
     let mut reported: Option<Prediction> = None;
     for _ in 0..MAX_TRANSITIONS {
         let before = state.as_ref().unwrap_or(cib);
-        let outcome = Transition::run(layout, before, failed, settings, choices, budget)?;
+        let outcome = Transition::run(layout, before, &Turns::Configured, failed, settings, choices, budget)?;
         let prediction = outcome.prediction(layout, before, failed);
         if reported.as_ref().is_none_or(|reported| reported.succeeds() && !prediction.succeeds()) {
             reported = Some(prediction);

@@ -8,7 +8,7 @@
 //!
 //! An *attribute* is a dimension of capacity, such as memory. A *primitive* is a single resource,
 //! and `home` is its current node. A host is *open* if it is up. `compare` defines the order of
-//! nodes, and the keys in `balanced_key` and `best_fitting_node` are faster forms that must agree
+//! nodes, and the keys in `best_balanced_node` and `best_fitting_node` are faster forms that must agree
 //! with it.
 
 use std::cmp::Ordering;
@@ -17,7 +17,6 @@ use headroom_model::model::pacemaker::INFINITY;
 use headroom_solver::cluster::HostIndex;
 
 use super::settings::Strategy;
-use super::tournament::Tournament;
 use super::transition::Transition;
 
 impl Transition<'_> {
@@ -35,7 +34,7 @@ impl Transition<'_> {
             || amounts.all(|(needed, free)| *needed <= (*free).max(0))
     }
 
-    /// Charges a demand and a number of primitives to a node, and updates the ranking.
+    /// Charges a demand and a number of primitives to a node.
     #[inline]
     pub(super) fn consume(&mut self, demand: &[i64], host: HostIndex, primitives: u32) {
         let start = host.position() * self.cib.attribute_count;
@@ -43,32 +42,23 @@ impl Transition<'_> {
             *free -= needed;
         }
         self.counts[host] += u64::from(primitives);
-        let key = self.ranking.as_ref().map(|(_, attribute)| self.balanced_key(host, *attribute));
-        if let Some(((ranking, _), key)) = self.ranking.as_mut().zip(key) {
-            ranking.set(host.position(), key);
-        }
-    }
-
-    /// Orders nodes by free capacity, by their number of primitives, and by name. The low bits are the name's rank.
-    #[inline]
-    fn balanced_key(&self, host: HostIndex, attribute: usize) -> i128 {
-        let free =
-            if self.host_state.is_open(host) { self.free(host)[attribute] } else { -i64::MAX };
-        let rank = self.layout.simulator.nodes[host].name_rank;
-        // The lowest key wins. Bits 0–15 are the rank, 16–63 the count, and the rest the negated
-        // free capacity.
-        (i128::from(-free) << 64) + (i128::from(self.counts[host]) << 16) + i128::from(rank)
+        self.ranking.invalidate(host.position());
     }
 
     /// The best of all nodes for the balanced strategy with one attribute.
+    #[inline]
     fn best_balanced_node(&mut self, attribute: usize) -> Option<HostIndex> {
-        if self.ranking.is_none() {
-            let hosts = self.layout.cluster.host_indices();
-            let keys: Vec<i128> = hosts.map(|host| self.balanced_key(host, attribute)).collect();
-            self.ranking = Some((Tournament::new(&keys), attribute));
-        }
+        let (nodes, stride) = (&self.layout.simulator.nodes, self.cib.attribute_count);
+        // The lowest key wins. Bits 0–15 are the name's rank, 16–63 the number of primitives, and the
+        // rest the negated free capacity.
+        let key = |host: usize| {
+            let is_open = self.host_state.is_open(HostIndex(host as u32));
+            let free = if is_open { self.free[host * stride + attribute] } else { -i64::MAX };
+            let low = (self.counts[host] << 16) + u64::from(nodes[host].name_rank);
+            (i128::from(-free) << 64) + i128::from(low)
+        };
         // The cast extracts the name's rank from the key.
-        let rank = self.ranking.as_ref()?.0.lowest()? as u16;
+        let rank = self.ranking.lowest(nodes.len(), key)? as u16;
         let host = *self.cib.nodes_by_name.get(usize::from(rank))?;
         self.host_state.is_open(host).then_some(host)
     }
@@ -114,6 +104,7 @@ impl Transition<'_> {
     }
 
     /// [`Transition::best_node`] if all nodes that fit and are not `avoided` have a score of 0.
+    #[inline]
     pub(super) fn best_fitting_node(
         &mut self,
         demand: &[i64],
@@ -125,11 +116,22 @@ impl Transition<'_> {
             (self.settings.strategy, &self.cib.compared_attributes[..])
             && !home.is_some_and(|home| self.host_state.is_open(home))
             && let Some(host) = self.best_balanced_node(*attribute)
-            && self.fits(demand, host)
-            && !avoided.contains(&host)
         {
-            return Some(host);
+            if self.fits(demand, host) && !avoided.contains(&host) {
+                return Some(host);
+            }
+            // No node has more of this attribute.
+            (demand[*attribute] <= self.free(host)[*attribute].max(0)).then_some(())?;
         }
+        self.best_of_all_nodes(demand, home, avoided)
+    }
+
+    fn best_of_all_nodes(
+        &mut self,
+        demand: &[i64],
+        home: Option<HostIndex>,
+        avoided: &[HostIndex],
+    ) -> Option<HostIndex> {
         let is_usable = |host: &HostIndex| self.fits(demand, *host) && !avoided.contains(host);
         let (counts, free, stride) = (&self.counts[..], &self.free[..], self.cib.attribute_count);
         // The fewest primitives win, and the lowest bit breaks ties in favor of `home`.

@@ -16,6 +16,7 @@ use headroom_solver::cluster::{HostIndex, Size};
 
 use super::constraint::MergeOptions;
 use super::settings::Strategy;
+use super::turns::Turns;
 use super::transition::{AssignmentState, PREFERENCE, Transition};
 
 /// The sort keys of all profiles. A key lists only the scores other than 0, and compares as the full list does.
@@ -108,6 +109,11 @@ impl Transition<'_> {
     fn assign_tied(&mut self, profiles: &[usize], resources: &mut Vec<usize>) -> Option<()> {
         let cib = self.cib;
         cib.list_resources(profiles, resources);
+        if let Turns::Ranked(ranks) = self.turns
+            && !resources.is_sorted_by_key(|resource| ranks[*resource])
+        {
+            resources.sort_unstable_by_key(|resource| ranks[*resource]);
+        }
         let home = |resource: &usize| cib.shortcuts.unconstrained.get(*resource);
         for neighbors in resources.chunk_by(|a, b| home(a) == home(b)) {
             if self.keep_unconstrained(neighbors).is_none() {
@@ -123,7 +129,7 @@ impl Transition<'_> {
             if self.restarts_anywhere(resource) {
                 let host = self.best_fitting_node(self.cib.demand(resource, true), None, &[]);
                 self.restart(resource, host)?;
-            } else {
+            } else if self.keep_unconstrained(&[resource]).is_none() {
                 self.assign(resource, 0)?;
             }
         }
@@ -132,6 +138,7 @@ impl Transition<'_> {
 
     /// Like [`Transition::keep_in_place`], for resources that have the same entry in
     /// `Shortcuts::unconstrained`.
+    #[inline]
     fn keep_unconstrained(&mut self, resources: &[usize]) -> Option<()> {
         let home = (*self.cib.shortcuts.unconstrained.get(*resources.first()?)?)?;
         self.host_state.is_open(home).then_some(())?;
@@ -169,12 +176,22 @@ impl Transition<'_> {
         let cib = self.cib;
         let mut nodes = cib.nodes_by_name.clone();
         nodes.retain(|host| self.host_state.is_open(*host));
-        for &resource in &cib.top_level {
+        let resources = if let Turns::Listed(listed) = self.turns { listed } else { &cib.top_level };
+        // Counts only grow, so no node has fewer than `fewest`, and those before `next` have more.
+        let (mut fewest, mut next) = (0, 0);
+        for &resource in resources {
             match cib.shortcuts.unconstrained.get(resource) {
                 Some(Some(home)) if self.host_state.is_open(*home) => self.counts[*home] += 1,
                 _ if self.restarts_anywhere(resource) => {
-                    let host = nodes.iter().copied().min_by_key(|host| self.counts[*host]);
-                    self.restart(resource, host)?;
+                    let has_fewest = |host: &HostIndex| self.counts[*host] == fewest;
+                    if let Some(offset) = nodes[next..].iter().position(has_fewest) {
+                        next += offset;
+                    } else {
+                        let counts = nodes.iter().map(|host| self.counts[*host]);
+                        fewest = counts.clone().min().unwrap_or(0);
+                        next = counts.clone().position(|count| count == fewest).unwrap_or(0);
+                    }
+                    self.restart(resource, nodes.get(next).copied())?;
                 }
                 _ => self.assign(resource, 0)?,
             }
@@ -201,8 +218,6 @@ impl Transition<'_> {
             count += cib.by_profile[*index].len() as u32;
         }
         self.fits(&total.0, home).then_some(())?;
-        // Many nodes follow one another here, so building the ranking again is faster than updating it.
-        self.ranking = None;
         self.consume(&total.0, home, count);
         for resource in profiles.iter().filter_map(|index| cib.profiles[*index].sole_resource) {
             self.progress[resource] = AssignmentState::Assigned;

@@ -24,6 +24,7 @@ use super::constraint::{Colocation, MergeOptions};
 use super::outcome::TransitionOutcome;
 use super::settings::Settings;
 use super::tournament::Tournament;
+use super::turns::Turns;
 use crate::scheduler::budget::Budget;
 use crate::scheduler::layout::Layout;
 
@@ -78,6 +79,7 @@ pub(super) enum AssignmentState {
 pub(super) struct Transition<'a> {
     pub(super) layout: &'a Layout<'a>,
     pub(super) cib: &'a Cib<'a>,
+    pub(super) turns: &'a Turns,
     pub(super) settings: Settings,
     pub(super) choices: &'a mut Choices,
     pub(super) budget: &'a mut Budget,
@@ -88,8 +90,8 @@ pub(super) struct Transition<'a> {
     pub(super) free: Vec<i64>,
     /// The number of primitives on each node.
     pub(super) counts: Vec<u64>,
-    /// The nodes in the order of the balanced strategy, with its only attribute. It is built when first needed.
-    pub(super) ranking: Option<(Tournament, usize)>,
+    /// The nodes in the order of the balanced strategy with one attribute. It is updated when it is needed.
+    pub(super) ranking: Tournament,
     pub(super) scored: ScoreTable<'a>,
     pub(super) progress: Vec<AssignmentState>,
     pub(super) outcome: TransitionOutcome,
@@ -100,6 +102,7 @@ impl<'a> Transition<'a> {
     pub(super) fn run(
         layout: &'a Layout<'a>,
         cib: &'a Cib<'a>,
+        turns: &'a Turns,
         failed: &[HostIndex],
         settings: Settings,
         choices: &'a mut Choices,
@@ -112,6 +115,7 @@ impl<'a> Transition<'a> {
         let mut transition = Transition {
             layout,
             cib,
+            turns,
             settings,
             choices,
             budget,
@@ -119,7 +123,7 @@ impl<'a> Transition<'a> {
             online,
             free: cib.capacities.clone(),
             counts: vec![0; cib.node_count()],
-            ranking: None,
+            ranking: Tournament::default(),
             scored: ScoreTable { resources: &cib.resources, by_profile: Vec::new() },
             progress: vec![AssignmentState::Waiting; cib.resources.len()],
             outcome: TransitionOutcome::new(cib),

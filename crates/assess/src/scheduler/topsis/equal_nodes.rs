@@ -22,6 +22,9 @@ const LANES: usize = 4;
 /// The share of the entries that fill up the last lanes. It is never the best.
 const PADDING: f64 = 1e100;
 
+/// The bits of a distance that hold the position of its node.
+const TAG: u64 = 0x3ff;
+
 /// The shares of nodes of one size, with their statistics.
 pub(super) struct EqualNodes {
     /// The CPU shares and the memory shares.
@@ -31,15 +34,13 @@ pub(super) struct EqualNodes {
     highest: Pair,
     per_size: Pair,
     per_node: f64,
-    /// The estimated squared distance of each node, for the last VM.
-    distances: Vec<f64>,
 }
 
 impl EqualNodes {
     /// Returns `None` unless there are many nodes, and all have the same size.
     pub(super) fn new(nodes: &[Alternative]) -> Option<EqualNodes> {
         let size = nodes.get(MIN_NODES - 1)?.size;
-        nodes.iter().all(|node| node.size == size).then_some(())?;
+        (nodes.len() <= TAG as usize && nodes.iter().all(|node| node.size == size)).then_some(())?;
         let of = |resource: usize| nodes.iter().map(move |node| node.share[resource]);
         let length = nodes.len().next_multiple_of(LANES);
         let padded = |resource| of(resource).chain(std::iter::repeat(PADDING)).take(length);
@@ -50,7 +51,6 @@ impl EqualNodes {
             highest: pair_from_fn(|resource| of(resource).fold(0.0, fast_max)),
             per_size: size.map(f64::recip),
             per_node: 1.0 / nodes.len() as f64,
-            distances: vec![0.0; length],
         })
     }
 
@@ -60,43 +60,67 @@ impl EqualNodes {
             let before = std::mem::replace(&mut self.shares[resource][position], after);
             self.squares[resource] += after * after - before * before;
             self.highest[resource] = fast_max(self.highest[resource], after);
-            self.lowest[resource] = minimum(&self.shares[resource]);
+            if before == self.lowest[resource] {
+                self.lowest[resource] = minimum(&self.shares[resource]);
+            }
         }
     }
 
     /// The best candidate, or `None` if another is too close to tell.
     pub(super) fn clear_winner(
-        &mut self,
+        &self,
         nodes: &[Alternative],
         vm: Pair,
-        candidates: impl Iterator<Item = usize>,
+        candidates: impl Iterator<Item = usize> + Clone,
     ) -> Option<usize> {
-        let (estimate, [cpu, memory]) = (Estimate::new(self, vm), &self.shares);
-        let shares = cpu.iter().zip(memory).map(|(cpu, memory)| [*cpu, *memory]);
-        if candidates.size_hint().0 == nodes.len() {
-            for (distance, share) in self.distances.iter_mut().zip(shares) {
-                *distance = estimate.squared_distance(share);
-            }
+        let estimate = Estimate::new(self, vm);
+        let distance = |index: usize| estimate.squared_distance(nodes[index].share);
+        let [nearest, second] = if candidates.size_hint().0 == nodes.len() {
+            self.nearest_two(&estimate)
         } else {
-            self.distances.fill(f64::INFINITY);
-            for index in candidates {
-                self.distances[index] = estimate.squared_distance(nodes[index].share);
-            }
-        }
-        let nearest = Some(minimum(&self.distances)).filter(|nearest| nearest.is_finite())?;
-        let mut winner = self.distances.iter().position(|distance| *distance == nearest)?;
-        let cutoff = estimate.cutoff(nodes.get(winner)?.share)?;
-        if self.distances.iter().filter(|distance| **distance <= cutoff).count() == 1 {
+            let tagged = candidates.clone().map(|index| tagged(distance(index), index as u64));
+            tagged.fold([f64::INFINITY; 2], lowest_two)
+        };
+        let mut winner = nearest.is_finite().then(|| (nearest.to_bits() & TAG) as usize)?;
+        let cutoff = estimate.cutoff(nodes[winner].share)?;
+        if second > cutoff {
             return Some(winner);
         }
-        for (index, node) in nodes.iter().enumerate() {
-            if self.distances[index] <= cutoff {
-                (node.used == nodes[winner].used).then_some(())?;
-                winner = if node.name_rank < nodes[winner].name_rank { index } else { winner };
-            }
+        for index in candidates.filter(|index| distance(*index) <= cutoff) {
+            (nodes[index].used == nodes[winner].used).then_some(())?;
+            winner = if nodes[index].name_rank < nodes[winner].name_rank { index } else { winner };
         }
         Some(winner)
     }
+
+    /// The two lowest [`tagged`] distances of all nodes.
+    #[inline(always)]
+    fn nearest_two(&self, estimate: &Estimate) -> [f64; 2] {
+        let [cpu, memory] = [0, 1].map(|resource| self.shares[resource].as_chunks::<LANES>().0);
+        let [mut nearest, mut second] = [[f64::INFINITY; LANES]; 2];
+        let mut positions: [u64; LANES] = std::array::from_fn(|lane| lane as u64);
+        for (cpu, memory) in cpu.iter().zip(memory) {
+            for lane in 0..LANES {
+                let distance = estimate.squared_distance([cpu[lane], memory[lane]]);
+                [nearest[lane], second[lane]] =
+                    lowest_two([nearest[lane], second[lane]], tagged(distance, positions[lane]));
+                positions[lane] += LANES as u64;
+            }
+        }
+        let [lowest, next] = nearest.into_iter().fold([f64::INFINITY; 2], lowest_two);
+        [lowest, fast_min(next, minimum(&second))]
+    }
+}
+
+/// A distance with a position in its lowest bits. That changes it by far less than [`MIN_LEAD`].
+#[inline(always)]
+fn tagged(distance: f64, position: u64) -> f64 {
+    f64::from_bits(distance.to_bits() & !TAG | position)
+}
+
+#[inline(always)]
+fn lowest_two([lowest, second]: [f64; 2], value: f64) -> [f64; 2] {
+    [fast_min(lowest, value), fast_min(second, fast_max(lowest, value))]
 }
 
 #[inline(always)]
