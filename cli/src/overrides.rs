@@ -9,6 +9,7 @@ use headroom_model::base::problem::Problem;
 pub use headroom_model::edit::Assignment;
 use headroom_model::edit::conversion;
 use headroom_model::edit::conversion::{RESETTING_PATHS, STORAGE_PATHS};
+use headroom_model::edit::rooms;
 use headroom_model::model::Plan;
 use headroom_model::model::{MemoryBasis, NoteResult};
 use headroom_model::units::Megahertz;
@@ -114,6 +115,12 @@ impl Overrides {
             }
             assignment.require_match(matches).map_err(error)?;
         }
+        if self.two_rooms && plans.iter().any(|opened| lacks_rooms(&opened.plan)) {
+            return Err(Message::error(
+                "--two-rooms needs the room of each imported host. Add a column “Room” to the hosts, or \
+                 use --set 'hosts[NAME].site=ROOM' for each.",
+            ));
+        }
         if let Some(peak) = self.cpu_peak {
             set_cpu_peak(&mut plans, peak)?;
         }
@@ -137,11 +144,18 @@ impl Overrides {
             conversion::move_to_platform(plan, key);
         }
         plan.policy.tolerate = self.tolerate.or(plan.policy.tolerate);
-        if self.two_rooms {
-            headroom_model::edit::rooms::survive_one_room(plan);
+        if self.two_rooms && plan.is_imported() {
+            // Real hosts stand where they stand, so their rooms are never assumed.
+            rooms::set_target(plan);
+        } else if self.two_rooms {
+            rooms::survive_one_room(plan);
         }
         plan.policy.memory_basis = self.memory_basis.or(plan.policy.memory_basis);
     }
+}
+
+fn lacks_rooms(plan: &Plan) -> bool {
+    plan.is_imported() && plan.sites().len() < 2
 }
 
 fn set_cpu_peak(plans: &mut [&mut Opened], peak: Megahertz) -> Result<(), Message> {

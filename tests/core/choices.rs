@@ -252,7 +252,7 @@ fn a_safe_fix_never_says_that_no_vm_fits() {
     let plan = typed(PlatformId::HyperV2022, (4, 256), &[(40, 8), (1, 192)]);
     let free = text(&plan).rows.remove(0);
     assert_eq!((free.status, free.headroom), (SummaryStatus::Safe, Some(0)));
-    assert_eq!(free.headroom_cell(), "Only if placed by hand");
+    assert_eq!(free.headroom_cell(), "Some, on hosts you choose");
 
     let brief = Brief::new(analyze(&plan).overview().unwrap(), AdviceName::Option);
     assert!(brief.concerns[0].1.starts_with("Without the proposed placement: If"), "{brief:?}");

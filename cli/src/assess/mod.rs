@@ -61,7 +61,7 @@ Examples:
 Exit status:
   0  The cluster was assessed, and meets --require if that is given.
   1  --require is not met, because the cluster is not Safe or Tight. --accept can pass an
-     unconfirmed check, but no measured overload and no incomplete inventory.
+     unconfirmed check, but no measured overload and no missing hosts or VMs.
   2  The arguments or the input are invalid, or the output cannot be written. No file changes.
 
 Each cluster of an inventory is assessed separately, and the highest status applies.";

@@ -63,3 +63,31 @@ fn the_verdict_and_the_advice_both_say_that_fewer_hosts_may_be_enough() {
         assert!(screen.contains("Buy 2 hosts") && screen.contains("Fewer new hosts"), "{screen}");
     }
 }
+
+#[test]
+fn ceph_in_two_rooms_gets_a_tie_breaker_instead_of_a_third_room() {
+    for hosts in ["4,256GiB,32", "6,192GiB,24"] {
+        let cluster =
+            ["--platform", "proxmox-ve", "--hosts", hosts, "--vms", "16,16GiB,2", "--two-rooms"];
+        let arguments =
+            [&["plan", "--fix", "1", "--set", "storage.kind=ceph"], &cluster[..]].concat();
+        let output = run("export", &arguments, "");
+        let plan = crate::support::json(&output);
+        let counts = plan["hosts"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|host| host["count"].as_u64().unwrap_or(1));
+        assert_eq!(counts.sum::<u64>().to_string(), hosts[..1]);
+        assert_eq!(plan["storage"]["tieBreaker"], true);
+        assert_eq!(plan["storage"]["protection"], "four-copies");
+        assert_eq!(run_assess(&["-", "--require", "1"], &output.stdout).status, 0);
+    }
+}
+
+#[test]
+fn a_missing_gpu_does_not_suggest_a_smaller_vm() {
+    let cluster = ["--hosts", "3,384GiB,32,2", "--vms", "5,48GiB,8,1", "--vms", "12,4GiB,2"];
+    let screen = words(&run_assess(&cluster, "").stdout);
+    assert!(screen.contains("lack of GPUs") && !screen.contains("smaller"), "{screen}");
+}

@@ -71,3 +71,30 @@ fn a_reserve_below_the_memory_of_ceph_gets_a_warning() {
         assert_eq!(output.stderr.contains("E1099"), warns, "{output:?}");
     }
 }
+
+#[test]
+fn imported_hosts_are_never_divided_between_rooms() {
+    let list = |header: &str| {
+        format!(
+            "Host,Memory (GiB),Cores,{header}\nh1,512,32,A\nh2,512,32,A\nh3,96,32,B\nh4,96,32,B\n\n\
+             VM,Memory (GiB),vCPUs,Host\nd1,80,2,h1\nd2,80,2,h1\nd3,80,2,h2\n"
+        )
+    };
+    let options = "- --two-rooms --set storage.kind=external --set storage.place=elsewhere \
+                   --set policy.witnessPlace=elsewhere --require 1";
+    let status = |header: &str, more: &str| {
+        let options = Vec::from_iter(options.split_whitespace().chain(more.split_whitespace()));
+        run_assess(&options, &list(header)).status
+    };
+    assert_eq!(["Room", "Serverraum", "Wing"].map(|header| status(header, "")), [1, 1, 2]);
+    let alternating = "--set hosts[].site=A --set hosts[h2].site=B --set hosts[h4].site=B";
+    assert_eq!(status("Wing", alternating), 0);
+}
+
+#[test]
+fn a_column_that_is_kept_as_a_label_hides_no_other_warning() {
+    let list = "Host,Memory (GiB),Cores,Site\nh1,64,16,A\nh2,64,16,B\n\n\
+                VM,Memory (GiB),vCPUs,Host,Site\na,8,2,h1,A\nb,8,2,h2,B\n";
+    let report = json(&run_assess(&["-", "--format", "json"], list));
+    assert_eq!(report["problems"][0]["code"], "E3412");
+}

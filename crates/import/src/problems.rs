@@ -67,6 +67,8 @@ pub(crate) struct ReportedProblem {
     row: Option<RowProblem>,
     origin: Origin,
     scope: Scope,
+    /// Whether it was taken over from the whole inventory, by [`Problems::for_clusters`].
+    is_inherited: bool,
 }
 
 /// The problems of an import.
@@ -214,6 +216,7 @@ impl Problems {
             row: None,
             origin,
             scope: Scope::All,
+            is_inherited: false,
         });
     }
 
@@ -276,16 +279,13 @@ impl Problems {
     pub(crate) fn for_clusters(&self, clusters: &[u32]) -> Problems {
         let entries = self.entries.iter();
         let entries = entries.filter(|entry| entry.scope.includes_any(clusters));
-        Problems { entries: entries.cloned().collect(), dropped: self.dropped, refusal: None }
+        let entries = entries.map(|entry| ReportedProblem { is_inherited: true, ..entry.clone() });
+        Problems { entries: entries.collect(), dropped: self.dropped, refusal: None }
     }
 
-    /// Removes the problems that are common to all clusters and were reported before `mark`.
-    pub(crate) fn remove_common(&mut self, mark: usize) {
-        let mut index = 0;
-        self.entries.retain(|entry| {
-            index += 1;
-            index > mark || entry.scope != Scope::All
-        });
+    /// Removes the problems of the inventory that are common to all clusters.
+    pub(crate) fn remove_common(&mut self) {
+        self.entries.retain(|entry| !entry.is_inherited || entry.scope != Scope::All);
         self.dropped = 0;
     }
 

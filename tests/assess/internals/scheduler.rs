@@ -250,6 +250,55 @@ fn all_models_succeed(engine: &Engine, failed: &[HostIndex], _: &mut Random) -> 
     matches!(engine.judge(failed, false, &mut Budget::default()), Judgment::Succeeds)
 }
 
+/// A cluster of 20 to 60 hosts with uneven loads, in which the hosts with few vCPUs attract the VMs.
+fn large_static_plan(random: &mut Random) -> Plan {
+    let mut plan = Plan::empty("", PlatformId::Proxmox);
+    plan.policy.scheduler = Some(Scheduler::ProxmoxStatic);
+    let (is_mixed, max_gib) = (random.chance(30), pick(random, &[4, 16]));
+    for host in 0..20 + random.below(41) {
+        let (name, max_vcpus, mut used_gib) = (format!("h{host}"), pick(random, &[1, 4, 4]), 0);
+        while used_gib < 8 * max_gib {
+            let (gib, vcpus) = (1 + random.below(max_gib), 1 + random.below(max_vcpus) as u32);
+            let mut vm =
+                VmGroup::new(&format!("vm{}", plan.vms.len()), Memory::from_gib(gib), vcpus);
+            vm.anti_affinity = (used_gib == 0 && host < 6).then(|| format!("apart{}", host / 3));
+            vm.current_hosts = vec![name.clone()];
+            plan.vms.push(vm);
+            used_gib += gib;
+        }
+        let (gib, cores) = if is_mixed { pick(random, &[(10, 16), (12, 24)]) } else { (10, 16) };
+        plan.hosts.push(HostGroup::new(&name, Memory::from_gib(gib * max_gib), cores));
+    }
+    plan
+}
+
+#[test]
+fn peak_bound_is_sound_where_it_first_holds() {
+    let (mut clusters, mut cleared) = (0, 0);
+    for seed in cases(200) {
+        let random = &mut Random::new(seed << 1);
+        let mut case = Case::from_plan(large_static_plan(random)).unwrap();
+        let size = pick(random, &[1, 2]);
+        clusters += 1;
+        for _ in 0..40 {
+            let engine = Engine::new(case.layout());
+            if let Some(bound) = engine.peak_bound(size) {
+                for failed in Sets::new(&case.cluster.failure_units, size).step_by(size.pow(4)) {
+                    assert!(bound.clears(&failed), "seed {seed}");
+                    assert!(
+                        all_models_succeed(&engine, &failed, random),
+                        "seed {seed}: {failed:?}"
+                    );
+                }
+                cleared += 1;
+                break;
+            }
+            case.add_memory(2 * GIB);
+        }
+    }
+    assert!(cleared > clusters / 4, "only {cleared} of {clusters} clusters cleared");
+}
+
 #[test]
 fn capacity_bound_is_sound_for_pacemaker() {
     test_bound(
@@ -390,6 +439,10 @@ fn a_reordered_configuration_predicts_as_a_new_one() {
             let predict =
                 |cib| pacemaker::simulate(&layout, cib, &failed, settings, &mut Budget::default());
             assert_eq!(predict(&reordered), predict(&built), "seed {seed}: {settings:?}");
+            let (order, budget) = (case.simulator.start_orders()[last], &mut Budget::default());
+            let in_order =
+                pacemaker::simulate_in(&layout, &first, order, &failed, settings, budget);
+            assert_eq!(in_order, predict(&built), "seed {seed}: {settings:?}");
         }
     }
     assert!(with_rules > 0);

@@ -112,6 +112,15 @@ impl WorkerRequest for FindUpdates {
     }
 }
 
+/// The plan that a typed cluster most likely started from. Generated names of hosts and VMs are no
+/// evidence, so it is the first with the same name, or else the one that was shown last.
+fn typed_match(plans: &[&Plan], input: &Plan, stated: &Stated) -> Option<(usize, Match)> {
+    let matches = plans.iter().map(|plan| Match::new(plan, input, stated)).enumerate();
+    let likely =
+        matches.filter(|(position, found)| found.is_likely() && is_typed(plans[*position]));
+    likely.min_by_key(|(position, _)| plans[*position].name != input.name)
+}
+
 impl FindUpdates {
     /// For each cluster of the input, the position of its plan and the plan to update.
     fn match_plans(
@@ -120,10 +129,15 @@ impl FindUpdates {
         has_open_plan: bool,
     ) -> Vec<Option<(usize, Shared<Plan>)>> {
         let plans: Vec<&Plan> = self.open.iter().map(|(_, plan)| &**plan).collect();
-        let mut matched = Vec::new();
-        for (found, (input, stated)) in
-            find_matches(&plans, inputs, has_open_plan).into_iter().zip(inputs)
+        let mut found = find_matches(&plans, inputs, has_open_plan);
+        if let [(input, stated)] = inputs
+            && stated.is_whole_plan
+            && is_typed(input)
         {
+            found[0] = typed_match(&plans, input, stated).or(found[0]);
+        }
+        let mut matched = Vec::new();
+        for (found, (input, stated)) in found.into_iter().zip(inputs) {
             matched.push(found.and_then(|(position, evidence)| {
                 let own = &self.open[position].1;
                 let is_offered = if stated.is_whole_plan {

@@ -482,6 +482,9 @@ impl Model {
             || self.displayed.report.answers.is_none()
         {
             let earlier = std::mem::replace(&mut self.displayed, self.last_assessed.clone()).report;
+            if !is_newly_opened {
+                self.end_needless_preview(&earlier);
+            }
             if !is_newly_opened && earlier.overview().is_some() {
                 self.earlier_overview = Some(earlier);
             }

@@ -1,5 +1,6 @@
 //! Writes spreadsheet cells into the rows that the host or VM table shows.
 
+use headroom_model::base::Lookup;
 use headroom_model::base::size_table::{Role, memory_unit, starts_with_digit};
 use headroom_model::base::words::counted;
 use headroom_model::edit::references::follow_renames;
@@ -48,11 +49,14 @@ impl Paste {
                 counted(self.rows.len() as u64, "row", "rows"),
             ));
         }
-        let mut rows = self.rows.clone();
-        while rows.len() < lines.len() {
-            rows.push(table.len(plan));
-            add_row(plan);
-        }
+        let named = self.named_rows(plan, &lines);
+        let mut others = self.rows.iter().copied().filter(|row| !named.contains(&Some(*row)));
+        let rows = Vec::from_iter(named.iter().map(|named| {
+            named.or_else(|| others.next()).unwrap_or_else(|| {
+                add_row(plan);
+                table.len(plan) - 1
+            })
+        }));
         // A column is written at once, so that the references follow even if two rows swap names.
         for (offset, path) in columns.into_iter().skip(self.column).enumerate() {
             follow_renames(plan, path, |plan| {
@@ -65,6 +69,21 @@ impl Paste {
             })?;
         }
         Ok(())
+    }
+
+    /// For each line with a name and further cells, the row that already has this name. Writing it into
+    /// another row would rename that one, and so move its VMs.
+    fn named_rows(&self, plan: &Plan, lines: &[Vec<String>]) -> Vec<Option<usize>> {
+        let name = |row: usize| match self.table {
+            TableKind::Hosts => plan.hosts[row].name.as_str(),
+            TableKind::Vms => plan.vms[row].name.as_str(),
+        };
+        let rows =
+            (0..self.table.len(plan)).filter(|row| !self.is_filtered || self.rows.contains(row));
+        let mut by_name: Lookup<&str, usize> = rows.map(|row| (name(row), row)).collect();
+        let whole_rows =
+            lines.iter().map(|line| line.first().filter(|_| self.column == 0 && line.len() > 1));
+        whole_rows.map(|name| by_name.swap_remove(name?.trim())).collect()
     }
 
     /// The lines without the header of a single column, and the number of the first.
@@ -146,6 +165,17 @@ mod tests {
             assert_eq!(hosts, [first, second, first, second], "{text}");
         }
         assert!(paste(TableKind::Hosts, &[0, 1], 0, "p\np").is_err());
+    }
+
+    #[test]
+    fn whole_rows_go_to_the_rows_with_their_names() {
+        let plan = paste(TableKind::Hosts, &[0, 1], 0, "b\t1\t128\t8\nc\t1\t32\t8\na\t1\t64\t8");
+        let plan = plan.expect("a plan");
+        let hosts = Vec::from_iter(plan.hosts.iter().map(|host| (&*host.name, host.memory.gib())));
+        assert_eq!(hosts, [("a", 64.0), ("b", 128.0), ("c", 32.0)]);
+        assert_eq!(plan.vms, cluster().vms);
+        let vms = paste(TableKind::Vms, &[0, 1, 2, 3], 0, "x\t1\t16\t2\nw\t1\t4\t2");
+        assert_eq!(sizes(vms), [4.0, 16.0, 8.0, 8.0]);
     }
 
     #[test]

@@ -91,6 +91,11 @@ impl ProposalSlot {
         self.own.is_some() && !self.is_advice
     }
 
+    /// Whether the shown change is a previewed fix.
+    pub(super) fn is_previewed_fix(&self) -> bool {
+        self.own.is_some() && self.linked.is_none() && self.is_advice
+    }
+
     /// Whether `plan` is the proposed plan.
     pub(super) fn proposes(&self, plan: &Plan) -> bool {
         matches!(self.applied(), Some(Ok(proposal)) if *proposal.plan == *plan)

@@ -116,8 +116,9 @@ pub(super) fn assumptions(sources: &[Plan]) -> Vec<String> {
              its used space is divided by the ratio of provisioned space to that capacity.",
         ),
         assumed_counts(sources).map(|_| "The list has no counts, so there is one VM for each row."),
-        (sources.len() > 1)
-            .then_some("The VMs of all inputs are merged, with the settings of the first."),
+        (sources.len() > 1).then_some(
+            "The VMs of all inputs form one cluster, which gets the settings of the first input.",
+        ),
     ];
     let others = sentences.into_iter().flatten().map(str::to_owned);
     vm_changes(sources, &[]).1.into_iter().chain(others).collect()
@@ -201,7 +202,7 @@ pub(super) fn dropped_settings(source: &Plan, new: &Plan) -> Option<String> {
     let labels: Vec<String> = Plan::fields().filter(is_dropped).map(describe).collect();
     (!labels.is_empty()).then(|| {
         format!(
-            "These settings of the present cluster are not carried over: {}.",
+            "The new cluster does not get these settings of today's cluster: {}.",
             list(labels, usize::MAX)
         )
     })

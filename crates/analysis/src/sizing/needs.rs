@@ -197,9 +197,9 @@ fn needs_from_totals(plan: &Plan, cluster: &Cluster) -> Result<Vec<Need>, Proble
         ));
     }
     let limit = (target < Percent::HUNDRED)
-        .then(|| format!(" if it uses at most {target} of its {}, reserve included", host.memory));
+        .then(|| format!(". With its reserve, that is {target} of its {}", host.memory));
     let reason = format!(
-        "The VMs need {}, and each host that has not failed holds {}{}.",
+        "The VMs need {}, and each remaining host holds {}{}.",
         memory_rounded_up(memory as i64),
         per_host.usable,
         limit.unwrap_or_default()

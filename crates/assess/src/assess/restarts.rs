@@ -56,7 +56,11 @@ fn are_restarts_proved(cluster: &Cluster, levels: &[Level]) -> bool {
 }
 
 /// The downtime of the VMs of each group, without a restart time for those that stay down or have no host.
-pub(super) fn downtimes(plan: &Plan, assessment: &Assessment, tests_failures: bool) -> Vec<VmTimes> {
+pub(super) fn downtimes(
+    plan: &Plan,
+    assessment: &Assessment,
+    tests_failures: bool,
+) -> Vec<VmTimes> {
     let (cluster, placement, failures) =
         (&assessment.cluster, &assessment.placement, assessment.tested_failures());
     let mut times = downtimes_ignoring_capacity(plan, cluster);

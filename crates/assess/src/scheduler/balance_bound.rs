@@ -67,7 +67,10 @@ impl<'a> BalanceBound<'a> {
 
     /// The condition that no failed host has a VM that the argument does not cover.
     pub(super) fn covered_failures(&self) -> Condition {
-        Condition { costs: self.vms.iter().map(|vms| i64::from(vms.is_none())).collect(), margin: 1 }
+        Condition {
+            costs: self.vms.iter().map(|vms| i64::from(vms.is_none())).collect(),
+            margin: 1,
+        }
     }
 
     /// The condition for a failure that displaces at most `load`, or `None` if the bound proves
@@ -88,7 +91,8 @@ impl<'a> BalanceBound<'a> {
                 exceeds_without_largest(needed_loads, excluded_hosts, load)
             }
         };
-        (hosts.len() > excluded_hosts && hosts.iter().copied().all(is_safe)).then(|| self.covered_failures())
+        (hosts.len() > excluded_hosts && hosts.iter().copied().all(is_safe))
+            .then(|| self.covered_failures())
     }
 
     /// The bound if the load is the number of VMs. `lead(host, other)` is the most by which the count of `other`

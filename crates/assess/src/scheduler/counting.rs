@@ -156,7 +156,8 @@ impl<'a> CountedRecovery<'a> {
         }));
         let sums = self.sums_of_largest();
         let mut overloads: Vec<Overload> = Vec::new();
-        let mut competition = Competition { host: HostIndex(0), classes: Vec::new(), vms_by_tier: Vec::new() };
+        let mut competition =
+            Competition { host: HostIndex(0), classes: Vec::new(), vms_by_tier: Vec::new() };
         for host in &self.online {
             let min_excess = overloads.get(limit - 1).map_or(1, |last| last.excess);
             if let Some(found) = self.overload(*host, &sums, min_excess, &mut competition) {

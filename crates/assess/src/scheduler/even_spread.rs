@@ -97,7 +97,7 @@ impl Spread {
         match self {
             Spread::Even => "the VMs are spread evenly",
             Spread::EachSize => "each size of VM is spread evenly",
-            Spread::LargestFirst => "the VMs are spread evenly, with the largest VMs placed first",
+            Spread::LargestFirst => "the VMs are spread evenly, starting with the largest",
         }
     }
 

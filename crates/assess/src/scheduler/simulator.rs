@@ -299,7 +299,7 @@ impl Simulator {
     }
 
     /// Whether the scheduler stops running VMs of a lower priority when capacity is short.
-    pub(super) fn preempts(&self) -> bool {
+    pub fn preempts(&self) -> bool {
         self.preempts && self.checks_capacity()
     }
 

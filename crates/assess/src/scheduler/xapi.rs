@@ -32,7 +32,8 @@ fn start_protected<'a>(
     failed: &'a [HostIndex],
 ) -> (Recovery<'a>, Vec<&'a RestartBatch<'a>>) {
     let mut protected = layout.batches_in_order(failed, 0, |batch| -batch.memory());
-    let others = protected.extract_if(.., |batch| !batch.is_required || is_best_effort(batch)).collect();
+    let others =
+        protected.extract_if(.., |batch| !batch.is_required || is_best_effort(batch)).collect();
     let start = |queue: &[&RestartBatch]| {
         let mut state = Recovery::new(layout, failed);
         state.start_all(queue, RULE);

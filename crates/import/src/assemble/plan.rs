@@ -57,7 +57,6 @@ pub(crate) fn assemble(
     let selection = Selection::new(inventory, options)?;
     let ganeti_part = inventory.ganeti_settings(&selection.cluster_names());
     let mut problems = inventory.problems.for_clusters(&selection.cluster_indexes);
-    let assembly_mark = problems.mark();
     for problem in ganeti_part.iter().flat_map(|ganeti_part| &ganeti_part.problems) {
         problems.push(problem.clone());
     }
@@ -128,7 +127,7 @@ pub(crate) fn assemble(
         plan.set_imported_rules(plan.rule_names());
     }
     if !include_common_problems {
-        problems.remove_common(assembly_mark);
+        problems.remove_common();
     }
     agents::move_to_reserves(&mut plan, &selection, &reserves, &mut stated);
     let is_host_subset = plan.hosts.len() < inventory.hosts.len();

@@ -149,7 +149,7 @@ pub(crate) const WORDS: &str = "
         eseguitosu draaitop 所在;
     faultdomain: faultdomain failuredomain vsanfaultdomain fehlerdomane;
     rack: rack schrank baie;
-    site: site standort;
+    site: site standort room serverroom raum serverraum;
     chassis: chassis enclosure;
     zone: zone availabilityzone;
     possible: moglichebesitzer erlaubtehosts erlaubterhost proprietairespossibles hotesautorises hoteobligatoire

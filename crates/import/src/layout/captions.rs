@@ -71,8 +71,7 @@ pub(crate) fn parse_row_kind(line: &str) -> Option<RowKind> {
 pub(crate) fn is_planned_or_retired(line: &str) -> bool {
     const WORDS: &str = "\
         planned future proposed target geplant geplante soll zukunftig prevu prevus planificado \
-        previsto gepland planowane decommissioned retired scrapped stillgelegt ausgemustert \
-        verschrottet dismesso wycofane";
+        previsto gepland planowane";
     /// Prefixes of words for purchases and spare parts.
     const PREFIXES: &str =
         "bestell beschaff angebot ersatzteil commande achat pedido compra ordine acquist zakup";
@@ -82,6 +81,14 @@ pub(crate) fn is_planned_or_retired(line: &str) -> bool {
     let has_prefix = |word: &str| PREFIXES.split(' ').any(|prefix| word.starts_with(prefix));
     words.any(|word| is_one_of(word, WORDS) || has_prefix(word))
         || PHRASES.split('|').any(|phrase| line.contains(phrase))
+        || is_retired(&line)
+}
+
+/// Whether a caption or sheet name marks its machines as retired.
+pub(crate) fn is_retired(line: &str) -> bool {
+    const WORDS: &str =
+        "decommissioned retired scrapped stillgelegt ausgemustert verschrottet dismesso wycofane";
+    folded(line).split(|c: char| !c.is_alphanumeric()).any(|word| is_one_of(word, WORDS))
 }
 
 /// The host in a caption such as “VMs on hv01”; empty if there is none.

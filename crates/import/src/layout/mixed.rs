@@ -22,6 +22,7 @@ use crate::formats;
 use crate::headers::column_header::{ColumnHeader, compact};
 use crate::headers::columns::{Column, HOST_NAMES, VM_NAMES};
 use crate::headers::header_row::{Recognized, RowKind};
+use crate::layout::captions::is_retired;
 use crate::layout::host_columns::ListedHosts;
 use crate::layout::platform;
 use crate::layout::row_kinds::split_by_row_kind;
@@ -131,19 +132,24 @@ fn has_row_kind(kind: RowKind) -> impl Fn(&Table<'_>) -> bool {
 }
 
 /// Skips tables of planned or retired hosts or VMs if there is also a table of current ones. A VM
-/// table that has power states or current hosts is always kept.
+/// table that has power states is always kept, and so is one of planned VMs that have their hosts.
 fn skip_planned_tables(tables: &mut Vec<Table<'_>>, problems: &mut Problems) {
     for kind in [RowKind::Hosts, RowKind::Vms] {
         let is_of_kind = has_row_kind(kind);
         if tables.iter().any(|table| is_of_kind(table) && !table.is_planned) {
             let planned = tables.extract_if(.., |table| {
-                let has_runtime_state =
-                    table.header.has_power_state() || !table.hosts_of_vms().is_empty();
+                let is_retired = [&table.caption, &table.source.sheet.name]
+                    .into_iter()
+                    .any(|name| is_retired(name));
+                let has_runtime_state = table.header.has_power_state()
+                    || !is_retired && !table.hosts_of_vms().is_empty();
                 table.is_planned
                     && is_of_kind(table)
                     && !(kind == RowKind::Vms && has_runtime_state)
             });
             planned.for_each(|table| problems.push(table.planned_table_warning(kind)));
+            let kept = tables.iter().filter(|table| table.is_planned && is_of_kind(table));
+            kept.for_each(|table| problems.push(table.counted_table_warning()));
         }
     }
 }
@@ -186,6 +192,21 @@ impl Table<'_> {
                 counted(self.rows.len() as u64, "row", "rows")
             ),
             "To include it, import it separately or rename it.",
+        )
+    }
+
+    fn counted_table_warning(&self) -> Problem {
+        Problem::warning(
+            code::UNREAD_LIST,
+            Place::Row(self.line),
+            format!(
+                "{}The table at row {} may list planned or retired VMs. They count, because they \
+                 have hosts or power states ({}).",
+                self.message_prefix(),
+                self.line,
+                counted(self.rows.len() as u64, "row", "rows")
+            ),
+            "To leave them out, delete the table.",
         )
     }
 

@@ -371,6 +371,16 @@ fn planned_and_retired_vms_do_not_count_unless_they_run() {
         &format!("{tables}VM;vCPU;RAM (GB);State\nold;4;64;running\n"),
         "a 8 GiB 2 vCPU on k1\nold 64 GiB 4 vCPU\n",
     );
+    assert_vms(&format!("{tables}VM;vCPU;RAM (GB);Host\nold;4;64;k2\n"), "a 8 GiB 2 vCPU on k1\n");
+}
+
+#[test]
+fn planned_vms_with_hosts_count_with_a_warning() {
+    let opened = assert_vms(
+        "VM;vCPU;RAM (GB);Host\na;2;8;k1\n\nPlanned\nVM;vCPU;RAM (GB);Host\nnew;4;64;k2\n",
+        "a 8 GiB 2 vCPU on k1\nnew 64 GiB 4 vCPU on k2\n",
+    );
+    assert!(codes(&opened).contains(&"E3422".to_owned()));
 }
 
 #[test]

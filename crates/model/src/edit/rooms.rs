@@ -13,10 +13,15 @@ pub fn survives_one_room(plan: &Plan) -> bool {
         && plan.sites().len() == 2
 }
 
+/// Makes the loss of a site the target, and leaves the hosts where they are.
+pub fn set_target(plan: &mut Plan) {
+    (plan.policy.failure_unit, plan.policy.tolerate) = (Some(FailureUnit::Site), None);
+}
+
 /// Makes the loss of a site the target. Hosts that are not in several sites yet are divided between
 /// the [`ROOMS`], and keep their names.
 pub fn survive_one_room(plan: &mut Plan) {
-    (plan.policy.failure_unit, plan.policy.tolerate) = (Some(FailureUnit::Site), None);
+    set_target(plan);
     if plan.sites().len() < 2 {
         plan.hosts = divided(&plan.hosts);
     }

@@ -631,7 +631,11 @@ fn finding_sentences(changes: &[Change]) -> Vec<String> {
     let mut sentences = Vec::new();
     for (kind, singular, plural) in [
         (ChangeKind::Added, "import finding is new", "import findings are new"),
-        (ChangeKind::Removed, "import finding has ended", "import findings have ended"),
+        (
+            ChangeKind::Removed,
+            "import finding no longer applies",
+            "import findings no longer apply",
+        ),
     ] {
         let is_counted =
             |change: &&Change| (change.subject, change.kind) == (Subject::Finding, kind);

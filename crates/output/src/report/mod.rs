@@ -1,6 +1,6 @@
 //! The JSON report of an assessment.
 //!
-//! Fields have a fixed order, and `docs/reference/report.md` explains each. Field names include their units, and hosts and VMs
+//! Fields have a fixed order, and the published schema describes each. Field names include their units, and hosts and VMs
 //! have their names from the plan. Numeric fields never contain text ([`number`]). The same plan and options give
 //! the same bytes.
 //!

@@ -6,18 +6,21 @@ use headroom_model::model::Plan;
 use headroom_model::units::Megahertz;
 use headroom_solver::cluster::Cluster;
 
+/// What a snapshot of the CPU load is.
+pub(crate) const ONE_READING: &str = "The CPU load is one reading, not a peak.";
+
 /// The sentence for a cluster with this status. The CPU check reports a load that does not fit.
 pub fn sentence(plan: &Plan, cluster: &Cluster, status: SummaryStatus) -> Option<String> {
     if plan.cpu_snapshot()?.mhz() == 0 {
-        return Some("CPU is a snapshot without any load.".to_owned());
+        return Some("The CPU load is one reading, which shows no load.".to_owned());
     }
     let margin = SnapshotMargin::new(plan, cluster)?;
     let claim = match cluster.failures {
-        0 => "the cores suffice for".to_owned(),
-        failures if status.recovers() => format!("N+{failures} holds up to"),
-        failures => format!("at N+{failures}, the cores suffice for"),
+        0 => "The cores suffice for".to_owned(),
+        failures if status.recovers() => format!("The cluster keeps N+{failures} up to"),
+        failures => format!("At N+{failures}, the cores suffice for"),
     };
-    Some(format!("CPU is a snapshot; {claim} {margin}."))
+    Some(format!("{ONE_READING} {claim} {margin}."))
 }
 
 /// The error for a peak that the plan's snapshot disproves.

@@ -9,6 +9,7 @@ use headroom_model::base::words::capitalized;
 
 use super::advice::{condition, free_steps_title};
 use super::blocks::Cell;
+use super::cpu_snapshot::ONE_READING;
 use super::fleet::{AfterFix, Fleet, FleetCluster};
 
 /// The short row of one cluster.
@@ -75,7 +76,7 @@ pub fn cpu_snapshot_note(lines: &[FleetLine]) -> Option<String> {
     let margins = lines.iter().filter_map(|line| Some((line.cpu_margin?, &line.cluster.name)));
     let (margin, name) = margins.min()?;
     Some(format!(
-        "CPU is a snapshot. Of the clusters that can pass, {name} has the least margin, with {margin}."
+        "{ONE_READING} Of the clusters that can pass, {name} has the least margin, with {margin}."
     ))
 }
 

@@ -145,7 +145,7 @@ fn stranded_vm(check: &Check, vm: &LimitingVm, verified: &VerifiedHeadroom, afte
     let is_special = vm.is_large || vm.is_restricted;
     let host = if vm.is_restricted { "no permitted host" } else { "no host" };
     let lack = match vm.unnamed_gib {
-        _ if !is_special => format!("{host} with enough memory for a VM that restarts late"),
+        _ if !is_special => format!("{host} with enough memory for one of the last VMs to restart"),
         Some(_) => format!("{host} with enough memory for {}", name(vm)),
         None => {
             format!(

@@ -212,7 +212,7 @@ fn evidence_notes(selected: &SpeedEstimate) -> Vec<String> {
     let basis = selected.live_outcome().map(|_| evidence::basis(Basis::new(&environment)));
     let narrowing = selected.scenario.narrowing.map(|narrowing| {
         format!(
-            "To narrow the range most, enter the {}. {}",
+            "The main uncertainty is the {}, so enter it. {}",
             evidence::name(narrowing.input),
             evidence::effect_and_method(environment.platform.move_tool, &narrowing)
         )

@@ -66,10 +66,11 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
         (_, true) => {
             (Some("VMs shut down"), "A VM that cannot move is down while its host is patched.")
         }
-        _ if uses_quick_migration => {
-            (None, "The sum for one VM. Some VMs are saved and restored instead of migrating live.")
-        }
-        _ => (None, "The sum for one VM, which moves away and back."),
+        _ if uses_quick_migration => (
+            None,
+            "The total for one VM. Some VMs are saved and restored instead of migrating live.",
+        ),
+        _ => (None, "The total for one VM, which moves twice: off its host and back."),
     };
     let downtime = if update.schedule.depends_on_gpu(cluster) {
         ResultCard::untimed("VM downtime", "Depends on the GPUs", GPU_DOWNTIME_SENTENCE)

@@ -2,9 +2,11 @@
 
 use std::rc::Rc;
 
+use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::model::Plan;
 
 use super::Model;
+use crate::report::Report;
 use crate::requests::open::PlanReadResult;
 use crate::state::proposal::ProposalState;
 use crate::state::{
@@ -15,6 +17,22 @@ impl Model {
     /// The proposed change of the open plan, if it applies to the plan's current state.
     pub fn proposal(&self) -> Option<&Proposal> {
         self.document.proposal.applied()?.ok()
+    }
+
+    /// Ends the preview of a fix once an edit has made the cluster Safe, so that no report advises it.
+    pub(super) fn end_needless_preview(&mut self, earlier: &Report) {
+        let is_safe = |report: &Report| {
+            Some(report.answers.as_ref()?.verdict.summary.status == SummaryStatus::Safe)
+        };
+        if self.document.proposal.is_previewed_fix()
+            && (is_safe(earlier), is_safe(&self.displayed.report)) == (Some(false), Some(true))
+        {
+            self.document.proposal.discard();
+            self.leave_preview();
+            self.notify(Notice::note(
+                "The cluster is now Safe, so the previewed fix was discarded.",
+            ));
+        }
     }
 
     /// Proposes a change and opens its preview.

@@ -21,8 +21,8 @@ pub const MAX_NAMES: usize = 6;
 pub const FIGURE_HEADERS: [&str; 2] = ["Hosts that can fail", "More VMs"];
 
 /// How to read the table of clusters.
-pub const LEGEND: &str = "“Memory” is the share in use after the target failures. An arrow leads \
-                          to the figure after the fix, or under the condition.";
+pub const LEGEND: &str = "“Memory” is how full the remaining hosts are after the failures that a cluster \
+                          must survive. Of two figures, the second applies after the fix or condition.";
 
 /// The platform, and the numbers of hosts and VMs.
 pub fn size_line(plan: &Plan) -> String {
@@ -47,7 +47,9 @@ pub fn next_step(entry: &ClusterEntry) -> Option<String> {
         (Some(SummaryStatus::NotApplicable), _) if row.vm_count == 0 => {
             "Review the inventory".to_owned()
         }
-        (Some(SummaryStatus::NotApplicable), _) => "Review this host".to_owned(),
+        (Some(SummaryStatus::NotApplicable), _) => {
+            "Add a host, or accept that no VM can restart".to_owned()
+        }
         (Some(SummaryStatus::Safe | SummaryStatus::Tight), _) => match row.verified_headroom {
             Some((1.., _)) => "Nothing needs fixing".to_owned(),
             _ => "Review before adding VMs".to_owned(),

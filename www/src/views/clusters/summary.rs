@@ -85,7 +85,7 @@ pub fn reasons(clusters: &FleetState) -> String {
 }
 
 /// Counts, for each check, the clusters with `status` in which it has `state`. For example, `The
-/// capacity check fails in 6 and the HA check in 5.`
+/// capacity check fails in 6 clusters and the HA check in 5 clusters.`
 fn causes(clusters: &FleetState, status: SummaryStatus, state: CheckState) -> Option<String> {
     let mut predicate = match state {
         CheckState::Fail => " fails",
@@ -98,7 +98,7 @@ fn causes(clusters: &FleetState, status: SummaryStatus, state: CheckState) -> Op
         (number > 0).then(|| {
             // Only the first item of the list gets the predicate.
             let (check, predicate) = (kind.word().phrase, std::mem::take(&mut predicate));
-            format!("the {check} check{predicate} in {}", count(number))
+            format!("the {check} check{predicate} in {}", counted(number, "cluster", "clusters"))
         })
     };
     let causes = list(CheckKind::ALL.iter().filter_map(cause), usize::MAX);
@@ -206,7 +206,7 @@ mod tests {
         assert_eq!(title(&clusters), "1 of 2 clusters is not safe");
         assert_eq!(
             reasons(&clusters),
-            "The capacity check fails in 1 and the restart check in 1. Not rated: 1 standalone host."
+            "The capacity check fails in 1 cluster and the restart check in 1 cluster. Not rated: 1 standalone host."
         );
     }
 }

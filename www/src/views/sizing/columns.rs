@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use headroom_model::base::words::list;
-use headroom_model::edit::rooms::survives_one_room;
 use headroom_model::model::SizingInput;
 use headroom_text::report::sizing::options::today_title;
 use yew::prelude::*;
@@ -14,7 +13,6 @@ use super::numbers::{SPECS, input_id};
 use super::request::{SizingInputs, id};
 use crate::report::sizing::SizingAnswer;
 use crate::requests::size::{Hosts, SizeCluster};
-use crate::state::sizing::host_target;
 use crate::views::start::vm_rows::{self, sample_rows};
 
 /// An option, or the cluster as it is today.
@@ -153,10 +151,7 @@ pub fn today_inputs(options: &[SizingInputs], inventory: &Inventory) -> Option<S
     let [plan] = <[_; 1]>::try_from(plans(options.first()?)).ok()?;
     let is_shared = options.iter().all(|other| plans(other) == [plan.clone()]);
     let mut inputs = options[0].for_today(&plan);
-    // Today has the status of the overview, so a target that is tried applies only to the options.
-    if inventory.owner.is_some() && (host_target(&plan).is_some() || survives_one_room(&plan))
-        || options.iter().any(|other| other.failures != inputs.failures)
-    {
+    if options.iter().any(|other| other.failures != inputs.failures) {
         inputs.failures.clear();
     }
     (is_shared && plan.host_count() > 0 && !inputs.awaits_vms()).then_some(inputs)

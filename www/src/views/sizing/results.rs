@@ -66,13 +66,17 @@ fn result_line(options: &[Column]) -> Option<String> {
     }
     let figures = || answers().map(|answer| &answer.overview);
     let best = figures().max_by_key(|figures| figures.status)?;
-    let scope = match (figures().filter(|other| other.label == best.label).count(), options.len()) {
+    let equals = || figures().filter(|other| other.status == best.status);
+    // A label may add what one option needs, such as a witness.
+    let is_common = equals().all(|other| other.label == best.label);
+    let label = if is_common { &best.label } else { best.status.label() };
+    let scope = match (equals().count(), options.len()) {
         (_, 1) => "on these hosts".to_owned(),
         (2, 2) => "with both options".to_owned(),
         (equal, all) if equal == all => format!("with all {all} options"),
         (equal, all) => format!("with {equal} of {all} options"),
     };
-    Some(format!("{} {scope}", best.label))
+    Some(format!("{label} {scope}"))
 }
 
 /// A button for each cluster of an option, which opens it as a plan.

@@ -44,12 +44,15 @@ pub fn typed_before_start() -> Option<Action> {
     form.set_platform(&value_of(&format!("#{}", id::PLATFORM))?);
     form.link = value_of(&format!("#{}", link_field::ID))?;
     form.choose_storage(&value_of(&format!("#{}", id::STORAGE))?);
-    form.tolerate =
-        value_of(&format!("#{}", id::TARGET))?.parse().ok().filter(|failures| *failures != 1);
+    let target = value_of(&format!("#{}", id::TARGET))?;
+    form.set_target(if target == "1" { "" } else { &target });
     for (table, rows) in [(vm_rows::HOSTS, &mut form.hosts), (vm_rows::VMS, &mut form.vms)] {
         for (row, texts) in rows.iter_mut().enumerate() {
             for (column, text) in texts.iter_mut().enumerate() {
-                *text = value_of(&format!("#{}", table.id(row, column)))?;
+                // The form shows some columns only on request.
+                if let Some(typed) = value_of(&format!("#{}", table.id(row, column))) {
+                    *text = typed;
+                }
             }
         }
     }

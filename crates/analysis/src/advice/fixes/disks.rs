@@ -9,7 +9,8 @@ use std::collections::BTreeMap;
 
 use headroom_assess::assess::Assessment;
 use headroom_assess::assess::addition::with_probes;
-use headroom_model::model::{DiskBudget, FailureUnit, Plan, StorageKind};
+use headroom_model::edit::rooms::survives_one_room;
+use headroom_model::model::{DiskBudget, FailureUnit, Plan, Protection, StorageKind};
 use headroom_model::units::{DiskSpace, Percent};
 use headroom_solver::survival::Health;
 use headroom_solver::survival::storage::{Pool, StorageModel};
@@ -50,6 +51,17 @@ pub(super) fn storage_survival_steps(
     }
     let unit = assessment.cluster.failure_unit;
     let separate_copies = (unit != FailureUnit::Host).then_some(Fix::KeepCopiesApart(unit));
+    if pool.storage.kind == StorageKind::Ceph && survives_one_room(plan) {
+        // Source: Ceph, "Stretch Clusters".
+        let is_apart = plan.storage.apart == Some(unit);
+        let has_four_copies = pool.storage.protection == Protection::FourCopies;
+        let steps = [
+            (!pool.storage.has_outside_monitor).then_some(Fix::AddTieBreaker),
+            separate_copies.filter(|_| !is_apart),
+            (!has_four_copies).then_some(Fix::Protect(Protection::FourCopies)),
+        ];
+        return steps.into_iter().flatten().collect();
+    }
     let stronger = pool.protection_for(failures);
     let stronger = stronger.map(|(protection, _)| Fix::Protect(protection));
     let needs_tie_breaker = pool.storage.kind == StorageKind::Ceph

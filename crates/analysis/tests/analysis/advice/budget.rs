@@ -1,9 +1,13 @@
 //! The nested searches of an analysis share one step budget.
 
 use headroom_analysis::advice::frontier::frontier;
+use headroom_analysis::advice::recommendation::Change;
 use headroom_analysis::analysis::Analysis;
-use headroom_model::model::{AfterFailure, Plan, SearchBudget};
+use headroom_model::model::{
+    AfterFailure, HostGroup, Plan, PlatformId, SearchBudget, VmGroup, VmOverhead,
+};
 use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
 use headroom_solver::packing::budget;
 use headroom_text::report::advice::{describe, topics};
 use test_support::oracle::cases;
@@ -82,4 +86,31 @@ fn exhausted_budget_gives_consistent_bounds() {
         }
     }
     assert!(limited_cases > 0);
+}
+
+/// Full hosts, each with a VM that fits elsewhere only after others have moved.
+fn fragmented(hosts: u32) -> Plan {
+    let mut plan = Plan::empty("", PlatformId::Vsphere8);
+    plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
+    for host in (0..hosts).map(|host| format!("h{host}")) {
+        for gib in [32, 8, 8, 8, 4, 4] {
+            let vm = VmGroup::new(&format!("vm{}", plan.vms.len()), Memory::from_gib(gib), 1);
+            plan.vms.push(VmGroup { current_hosts: vec![host.clone()], ..vm });
+        }
+        let host = HostGroup::new(&host, Memory::from_gib(76), 32);
+        plan.hosts.push(HostGroup { reserve: Some(Memory::ZERO), ..host });
+    }
+    plan
+}
+
+#[test]
+fn a_drain_searches_for_space_only_for_its_own_host() {
+    let plan = fragmented(12);
+    let analysis = Analysis::new(&plan, Effort::THOROUGH);
+    analysis.overview().unwrap();
+    let drain = [Change::Drain { host: "h3".to_owned() }];
+    let (result, for_one) = budget::count_steps(|| analysis.what_if(&drain, &[]).unwrap());
+    assert!(result.is_possible() && result.shut_down.is_empty());
+    let (_, for_all) = budget::count_steps(|| analysis.rolling_update().map(|_| ()));
+    assert!(3 * for_one < for_all, "{for_one} steps for one host, and {for_all} for all");
 }

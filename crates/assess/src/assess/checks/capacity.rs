@@ -259,7 +259,12 @@ fn describe_shortage(
             {
                 return check;
             } else {
-                let check = fail(format!("If {clause}, {names} cannot restart."));
+                // Once the cluster keeps running, such a scheduler starts these VMs regardless.
+                let check = fail(if keeps_running || assessment.simulator.checks_capacity() {
+                    format!("If {clause}, {names} cannot restart.")
+                } else {
+                    format!("If {clause}, there is no capacity for {names}.")
+                });
                 return check
                     .with_effect(RestartEffect::VmsDown)
                     .with_shortage(evidence(cluster, worst, total));

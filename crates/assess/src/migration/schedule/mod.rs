@@ -60,7 +60,9 @@ pub use limits::{Limits, MAX_CONCURRENCY};
 pub use platform_drain::{DrainPlatform, DrainScheduler, PredictedDrain, stops_controller_first};
 pub use services::spare_nodes;
 pub use services::{ServiceOutage, service_outages};
-pub use update::{drain_concurrency, explain_waves, parallel_update, platform_update, rolling_update};
+pub use update::{
+    drain_concurrency, explain_waves, parallel_update, platform_update, rolling_update,
+};
 
 /// Concurrencies up to this value are simulated even if the limit is lower.
 const MIN_TRIALS: u32 = 4;

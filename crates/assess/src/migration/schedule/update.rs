@@ -19,7 +19,10 @@ use super::move_model::MoveModel;
 use super::services::ServiceConstraints;
 use super::simulate::SimulationInput;
 use super::wave::WavePlanner;
-use super::{DrainPlatform, Limits, RollingUpdate, ShutdownReason, Wave, WaveCheck, best_schedule, patch_time};
+use super::{
+    DrainPlatform, Limits, RollingUpdate, ShutdownReason, Wave, WaveCheck, best_schedule,
+    patch_time,
+};
 
 /// The update with waves of at most `max_wave_size` hosts, each confirmed by `check`. Without a
 /// maximum, waves have the largest size that is proved as safe as one host at a time.

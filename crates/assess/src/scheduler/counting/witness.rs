@@ -106,7 +106,8 @@ impl Dealer<'_> {
             let count = counts[host] + self.received[host];
             (count << 32) + (i64::from(nodes[host].name_rank) << 16) + i64::from(host.0)
         };
-        let lowest = self.recovery.hosts(candidates).iter().copied().filter(is_open).map(key).min()?;
+        let lowest =
+            self.recovery.hosts(candidates).iter().copied().filter(is_open).map(key).min()?;
         Some(HostIndex((lowest as u16).into()))
     }
 

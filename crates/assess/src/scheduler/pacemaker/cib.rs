@@ -365,7 +365,8 @@ impl<'a> Cib<'a> {
 
     /// Appends the resource of a VM to a configuration that is derived from a plan.
     fn push_vm(&mut self, layout: &Layout, order: &StartOrder, vm: VmIndex, profile: usize) {
-        let (rank, slot, control) = (order.ranks[vm], self.resources.len() as u32, Control::Managed);
+        let (rank, slot, control) =
+            (order.ranks[vm], self.resources.len() as u32, Control::Managed);
         self.by_vm[vm] = self.resources.len();
         self.resources.push(Resource { vm: Some(vm), profile, rank, slot, control });
         let demands = [layout.running_demand(vm).0, layout.restart_demand(vm).0];

@@ -122,7 +122,8 @@ fn run_transitions<'a>(
     let mut reported: Option<Prediction> = None;
     for _ in 0..MAX_TRANSITIONS {
         let before = state.as_ref().unwrap_or(cib);
-        let outcome = Transition::run(layout, before, &Turns::Configured, failed, settings, choices, budget)?;
+        let outcome =
+            Transition::run(layout, before, &Turns::Configured, failed, settings, choices, budget)?;
         let prediction = outcome.prediction(layout, before, failed);
         if reported.as_ref().is_none_or(|reported| reported.succeeds() && !prediction.succeeds()) {
             reported = Some(prediction);

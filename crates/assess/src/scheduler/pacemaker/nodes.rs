@@ -187,7 +187,10 @@ impl Transition<'_> {
             // This order is transitive, and nodes of one size are already in it.
             let mut nodes = self.cib.nodes_by_name.clone();
             let down = Vec::from_iter(nodes.extract_if(.., |host| !self.host_state.is_open(*host)));
-            if [&nodes, &down].iter().all(|part| part.is_sorted_by(|a, b| self.compare(*a, *b, None).is_le())) {
+            if [&nodes, &down]
+                .iter()
+                .all(|part| part.is_sorted_by(|a, b| self.compare(*a, *b, None).is_le()))
+            {
                 nodes.extend(down);
                 return nodes;
             }

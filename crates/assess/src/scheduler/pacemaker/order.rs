@@ -16,8 +16,8 @@ use headroom_solver::cluster::{HostIndex, Size};
 
 use super::constraint::MergeOptions;
 use super::settings::Strategy;
-use super::turns::Turns;
 use super::transition::{AssignmentState, PREFERENCE, Transition};
+use super::turns::Turns;
 
 /// The sort keys of all profiles. A key lists only the scores other than 0, and compares as the full list does.
 struct SortKeys {
@@ -50,7 +50,7 @@ impl SortKeys {
     }
 
     /// Adds the next profile. `scores` begins with the best node.
-    #[inline]
+    #[inline(always)]
     fn push(
         &mut self,
         priority: i32,
@@ -176,7 +176,8 @@ impl Transition<'_> {
         let cib = self.cib;
         let mut nodes = cib.nodes_by_name.clone();
         nodes.retain(|host| self.host_state.is_open(*host));
-        let resources = if let Turns::Listed(listed) = self.turns { listed } else { &cib.top_level };
+        let resources =
+            if let Turns::Listed(listed) = self.turns { listed } else { &cib.top_level };
         // Counts only grow, so no node has fewer than `fewest`, and those before `next` have more.
         let (mut fewest, mut next) = (0, 0);
         for &resource in resources {
@@ -201,6 +202,7 @@ impl Transition<'_> {
 
     /// Assigns all resources of these profiles to their common node in one step. Returns `None`,
     /// without changes, if some might not stay there.
+    #[inline(always)]
     fn keep_in_place(&mut self, profiles: &[usize]) -> Option<()> {
         let cib = self.cib;
         let home =
@@ -232,6 +234,13 @@ impl Transition<'_> {
         let mut keys = SortKeys::new(&nodes, cib.profiles.len());
         self.budget.spend(cib.profiles.len() * nodes.len().min(8))?;
         for (index, profile) in cib.profiles.iter().enumerate() {
+            if let (Some(home), None, false) =
+                (profile.home, profile.sole_resource, profile.has_owners())
+            {
+                let stickiness = profile.stickiness.clamp(0, INFINITY);
+                keys.push(profile.priority, stickiness, std::iter::once((home, stickiness)));
+                continue;
+            }
             let (member, restart_host) = (self.simple_member(index), profile.restart_host());
             if member.is_none()
                 && (profile.sole_resource.is_some()

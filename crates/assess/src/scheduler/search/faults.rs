@@ -146,12 +146,13 @@ impl<'a> Tester<'a> {
         }
         let mut budget = Budget::new(self.simulator.has_long_budget);
         let scored = self.state.as_ref().map(|state| &state.engine);
-        let restart = CheckedPlacement::find(self.checked, placement).unwrap_or_else(|| {
-            match scored.filter(|engine| *engine.layout.placement == *placement) {
-                Some(engine) => engine.try_placement(&mut budget),
-                None => self.engine(placement).try_placement(&mut budget),
-            }
-        });
+        let restart =
+            CheckedPlacement::find(self.checked, placement).unwrap_or_else(|| {
+                match scored.filter(|engine| *engine.layout.placement == *placement) {
+                    Some(engine) => engine.try_placement(&mut budget),
+                    None => self.engine(placement).try_placement(&mut budget),
+                }
+            });
         self.steps += budget.used + self.preparation_steps();
         self.is_overwhelmed =
             restart.evidence == Evidence::OverBudget && self.has_too_many_failures(&budget);

@@ -5,10 +5,12 @@ use std::collections::BTreeSet;
 use headroom_model::base::Interner;
 use headroom_model::base::sorting::inserted;
 use headroom_solver::cluster::{HostIndex, Placement};
+use headroom_solver::packing::budget as request;
 
 use super::faults::{Faults, Passing, Score, Tester};
 use super::neighbors::Neighborhood;
 use super::space::{Move, Rank, Space, after};
+use crate::scheduler::budget::STEPS_PER_REQUEST_STEP;
 
 /// A repair ends after this many steps without a lower score.
 const REPAIR_PATIENCE: u64 = 600_000;
@@ -26,7 +28,7 @@ pub(super) struct Run<'a> {
 
 impl Run<'_> {
     pub(super) fn has_steps(&self) -> bool {
-        self.tester.steps < self.limit && !self.tester.is_overwhelmed
+        self.tester.steps < self.limit.min(self.available) && !self.tester.is_overwhelmed
     }
 
     /// Runs `work` on a fraction of the remaining steps.
@@ -49,7 +51,11 @@ impl Run<'_> {
 
     /// Runs the full checks, whatever steps remain.
     pub(super) fn verify(&mut self, placement: &Placement) -> Option<Passing> {
-        self.tester.verify(placement).filter(|_| (self.accepts)(placement))
+        let found = self.tester.verify(placement)?;
+        // The condition may spend from the request's budget too, such as for ordering the moves.
+        let (is_accepted, steps) = request::count_steps(|| (self.accepts)(placement));
+        self.available = self.available.saturating_sub(steps * STEPS_PER_REQUEST_STEP);
+        is_accepted.then_some(found)
     }
 
     /// Like [`Run::verify`], but faster for a placement that probably fails.

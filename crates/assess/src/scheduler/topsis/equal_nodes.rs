@@ -158,10 +158,10 @@ impl Estimate {
                 (squares[resource] + growth) * per_node
             })
         });
-        let best_peak =
-            pair_from_fn(|resource| fast_max(highest[resource], lowest[resource] + added[resource]));
-        let peak_scale =
-            pair_from_fn(|resource| 1.0 / (1.0 + highest[resource] + added[resource]));
+        let best_peak = pair_from_fn(|resource| {
+            fast_max(highest[resource], lowest[resource] + added[resource])
+        });
+        let peak_scale = pair_from_fn(|resource| 1.0 / (1.0 + highest[resource] + added[resource]));
         // The slope and the norm each miss by at most the ratio of the means.
         let mean_error = pair_from_fn(|resource| worst_square[resource] / best_square[resource]);
         let peak_error = pair_from_fn(|resource| 1.0 + added[resource]);

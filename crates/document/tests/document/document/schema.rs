@@ -24,7 +24,7 @@ const SCHEMAS: [&str; 10] = [
 ];
 
 /// The fields and constraints of the versions up to this one never change.
-const LAST_FROZEN_VERSION: u32 = 9;
+const LAST_FROZEN_VERSION: u32 = 10;
 
 fn schema(version: u32) -> Value {
     serde_json::from_str(SCHEMAS[version as usize - 1]).unwrap()

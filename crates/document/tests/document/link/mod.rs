@@ -339,6 +339,10 @@ fn links_of_released_versions_still_open() {
             include_str!("../../../../../tests/links/vA-nodes.txt"),
             include_str!("../../../../../tests/links/vA-nodes.json"),
         ),
+        (
+            include_str!("../../../../../tests/links/vB-labels.txt"),
+            include_str!("../../../../../tests/links/vB-labels.json"),
+        ),
     ];
     for (payload, plan) in golden {
         let expected = document::decode(plan).unwrap();

@@ -108,7 +108,7 @@ impl ChoiceText {
         match self.headroom {
             None => "Not known".to_owned(),
             // A cluster is Safe only if another VM fits somewhere.
-            Some(0) if self.status == SummaryStatus::Safe => "Only if placed by hand".to_owned(),
+            Some(0) if self.status == SummaryStatus::Safe => "Some, on hosts you choose".to_owned(),
             Some(vms) => {
                 Vec::from_iter([count(vms.into())].into_iter().chain(self.limit.clone())).join(", ")
             }

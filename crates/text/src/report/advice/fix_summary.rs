@@ -12,6 +12,7 @@ use headroom_model::base::words::{counted, list};
 use headroom_model::model::{CheckKind, PlatformId};
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::settings::choices::Choice;
+use headroom_solver::cluster::Dimension;
 use headroom_solver::cluster::probe_vm;
 
 use super::grounds;
@@ -148,7 +149,9 @@ pub(crate) fn purchase_caution(assessment: &Assessment) -> Option<String> {
     MemorySum::new(assessment).percent().filter(|percent| *percent <= MAX_PERCENT)?;
     let summary = assessment.uncounted_summary();
     let vm = summary.concerns().find_map(|check| check.vm.as_ref()).filter(|vm| {
-        vm.is_large && vm.lacks.is_some() && summary.state(CheckKind::Rules) != CheckState::Fail
+        vm.is_large
+            && vm.lacks == Some(Dimension::Memory)
+            && summary.state(CheckKind::Rules) != CheckState::Fail
     })?;
     Some(format!(
         "The total memory is enough, so a purchase would only serve {}. Check whether it can be smaller.",
@@ -160,8 +163,8 @@ pub(crate) fn purchase_caution(assessment: &Assessment) -> Option<String> {
 pub(super) fn fewer_hosts_note<'a>(
     mut actions: impl Iterator<Item = &'a Action>,
 ) -> Option<String> {
-    const NOTE: &str = "Fewer new hosts would have enough memory in total, and may be enough if you plan where each VM \
-                        runs. To check, assess the cluster with those hosts.";
+    const NOTE: &str = "Fewer new hosts may do if you choose the host of each VM. To check, add them to the \
+                        cluster and assess it again.";
     actions.any(Action::may_need_fewer_hosts).then(|| NOTE.to_owned())
 }
 

@@ -27,7 +27,7 @@ pub fn meanwhile_titles(overview: Overview) -> Vec<String> {
         Measure::GiveUpLowPriority(_) => "Accept that VMs of low priority may stay down".to_owned(),
         Measure::Shrink(smaller) => {
             format!(
-                "Reduce the memory of {}",
+                "Reduce the memory of {}, which takes a restart, if the peak use fits",
                 list(smaller.iter().map(|vm| excerpt(&vm.name)), usize::MAX)
             )
         }
@@ -55,8 +55,13 @@ fn paragraph(overview: Overview, step: &InterimStep) -> String {
             Vec::from_iter(steps.chain([gain])).join(" ")
         }
         Measure::Prioritize => format!(
-            "Give your important VMs a high restart priority, so that they restart first. After a \
-             failure, the memory is enough for all but {} of VMs.",
+            "Give your important VMs a high restart priority, so that they restart first. {}After a \
+             failure, the memory is still {} short.",
+            if overview.assessment().simulator.preempts() {
+                "HA may then stop other running VMs to make room for them. "
+            } else {
+                ""
+            },
             amount(step.before.shortfall.unwrap_or_default())
         ),
         Measure::GiveUpLowPriority(number) => format!(
@@ -104,18 +109,9 @@ fn gain(step: &InterimStep) -> String {
 
 fn fewer_vms_down(step: &InterimStep) -> Option<String> {
     let (before, after) = (step.before.vms_down as u64, step.after.vms_down as u64);
-    let sentence = (after < before).then(|| match after {
-        0 => {
-            format!("After the worst failure, no VM then stays down, instead of {}.", count(before))
-        }
-        1 => {
-            format!("After the worst failure, 1 VM then stays down, instead of {}.", count(before))
-        }
-        _ => format!(
-            "After the worst failure, {} then stay down, instead of {}.",
-            vms(after),
-            count(before)
-        ),
+    let sentence = (after < before).then(|| {
+        let (before, after) = (count(before), count(after));
+        format!("The number of VMs that stay down after the worst failure then drops from {before} to {after}.")
     })?;
     // Where HA overcommits memory, every VM restarts although the memory is short.
     let remainder =

@@ -71,7 +71,7 @@ pub fn instruction(fix: &Fix, plan: &Plan, assessment: &Assessment) -> String {
         list(services.map(|service| excerpt(&service.name)), 3)
     };
     match fix {
-        Fix::AutomateDrs => "Set DRS to fully automated, and turn it on if it is off.".to_owned(),
+        Fix::AutomateDrs => "Turn on DRS, and set it to fully automated.".to_owned(),
         Fix::EnableHa => "Enable HA for the cluster.".to_owned(),
         Fix::EnableHostMonitoring => "Enable host monitoring.".to_owned(),
         Fix::ConfirmActiveMemory => {

@@ -100,7 +100,7 @@ impl PlacementBrief {
             && overview.placement().is_ok()
             && !overview.status_after_moves().recovers()
         {
-            sentences.push("That alone is not enough.".to_owned());
+            sentences.push("No placement fixes this cluster by itself.".to_owned());
         }
         if is_short {
             sentences.append(&mut hosts);
@@ -178,11 +178,13 @@ fn move_sentence(moves: &[ProposedMove], is_in_fix: bool, advice: AdviceName) ->
 
 /// The moves for a cluster whose license or policy rules out the setting of its fix.
 fn instead_of_fix(overview: Overview, moves: &[ProposedMove], advice: AdviceName) -> String {
+    // The web app shows the fix in another card.
+    let fix = if advice == AdviceName::Option { "this fix" } else { "the free fix" };
     match named_moves(moves).filter(|_| balancer_instruction(overview.plan()).is_none()) {
-        _ if moves.is_empty() => "Instead of this fix, you can run the VMs as shown.".to_owned(),
-        Some(named) => format!("Instead of this fix, you can move {named}."),
+        _ if moves.is_empty() => format!("Instead of {fix}, you can run the VMs as shown."),
+        Some(named) => format!("Instead of {fix}, you can move {named}."),
         None => format!(
-            "Instead of this fix, you can make the {} listed under {}.",
+            "Instead of {fix}, you can make the {} listed under {}.",
             move_count(moves),
             move_source(advice)
         ),

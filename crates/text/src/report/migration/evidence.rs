@@ -70,7 +70,10 @@ pub fn effect_and_method(tool: MoveTool, narrowing: &Narrowing) -> String {
     let method = how_to_measure(tool, narrowing.input);
     match narrowing.total.filter(|total| total.high.is_some()) {
         Some(total) => {
-            format!("If it matches the default, the total time is {}. {method}", with_range(&total))
+            format!(
+                "If it equals the assumed value, the total time is {}. {method}",
+                with_range(&total)
+            )
         }
         None => format!("It affects whether the migration converges. {method}"),
     }

@@ -9,7 +9,7 @@ use headroom_model::model::Plan;
 use super::rounded::time;
 
 const CLIENT_GAP: &str =
-    "Clients may see a gap that is a second or more longer, until the network finds the VM.";
+    "Clients may wait at least a second longer, until the switches learn the new host.";
 
 /// What takes the place of the downtime of a VM with a GPU.
 pub(super) const GPU_DOWNTIME: &str = "a time that depends on the memory of its GPU";

@@ -466,7 +466,7 @@ fn notes(cluster: &Cluster, update: &RollingUpdate) -> Vec<String> {
                 .to_owned(),
         };
         notes.push(format!(
-            "The target is not confirmed while {} {} in maintenance. {reason}",
+            "While {} {} in maintenance, the cluster may miss its failure target. {reason}",
             names(wave),
             is_or_are(wave)
         ));
@@ -490,11 +490,10 @@ fn notes(cluster: &Cluster, update: &RollingUpdate) -> Vec<String> {
     }
     let (total_bytes, moved) = (update.schedule.bytes(), moved_vm_count(&update.schedule));
     notes.push(match moved {
-        0 => "No VM is moved or saved.".to_owned(),
+        0 => "The update moves no VM.".to_owned(),
         _ => format!(
-            "{} {} moved or saved, which transfers {}.",
+            "The update moves {} and transfers {}.",
             vms(moved),
-            are(moved),
             Memory::from_bytes_up(total_bytes)
         ),
     });

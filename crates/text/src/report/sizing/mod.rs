@@ -313,7 +313,8 @@ pub fn one_fewer(design: &Design) -> String {
 /// States the count without margins, and the margins that raise it.
 fn bare_minimum(design: &Design) -> Option<[String; 2]> {
     let hosts = counted(design.bare_minimum?, "host", "hosts");
-    let condition = if design.minimum_needs_placement() { " and a planned placement" } else { "" };
+    let condition =
+        if design.minimum_needs_placement() { " if you choose the host of each VM" } else { "" };
     Some([
         format!("Without margins, you would need only {hosts}{condition}."),
         margin_sources(design)?,
@@ -323,9 +324,10 @@ fn bare_minimum(design: &Design) -> Option<[String; 2]> {
 /// Gives both counts if a default margin raises the count, and names that margin.
 pub fn both_counts(design: &Design) -> Option<String> {
     let minimum = design.bare_minimum.filter(|minimum| *minimum < design.hosts())?;
-    let placement = if design.minimum_needs_placement() { " and a planned placement" } else { "" };
+    let placement =
+        if design.minimum_needs_placement() { " if you choose the host of each VM" } else { "" };
     Some(format!(
-        "It takes {} hosts {}. Without margins, you need {}{placement}.",
+        "It takes {} hosts {}. Without margins, {} would do{placement}.",
         count(design.hosts()),
         purpose(design).unwrap_or_else(|| "to leave a safety margin".to_owned()),
         count(minimum)

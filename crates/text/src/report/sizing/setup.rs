@@ -23,7 +23,9 @@ pub fn witness(plan: &Plan, assessment: &Assessment) -> Option<&'static str> {
 /// The Ceph monitors that the target needs, if those are more than the usual three.
 pub(super) fn monitors(plan: &Plan, assessment: &Assessment) -> Option<String> {
     let needs_more = plan.storage_kind() == StorageKind::Ceph && assessment.target() > 1;
-    needs_more.then(|| format!("{} Ceph monitors", 2 * assessment.target() + 1))
+    let monitors = 2 * u64::from(assessment.target()) + 1;
+    // With fewer hosts, the storage check already names what is missing.
+    (needs_more && monitors <= plan.host_count()).then(|| format!("{monitors} Ceph monitors"))
 }
 
 /// What the status depends on and is easily left out, in a few words each.

@@ -272,7 +272,7 @@ fn next_measurement(estimate: &Estimate) -> String {
     };
     let tool = estimate.request.plan().platform_facts().move_tool;
     format!(
-        "To narrow the range most, enter the {} ({option}). {}",
+        "The main uncertainty is the {}, so enter it ({option}). {}",
         evidence::name(narrowing.input),
         evidence::effect_and_method(tool, &narrowing)
     )
