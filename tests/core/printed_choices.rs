@@ -113,7 +113,7 @@ fn shortfall(plan: &Plan) -> Option<u64> {
 /// Follows a step for the meantime. Returns the kind of the step, and whether its gain is true.
 fn follow_step(plan: &mut Plan, step: &str) -> (usize, bool) {
     let text = step.to_lowercase();
-    if let Some((gib, _)) = number_after(&text, "all but ") {
+    if let Some((gib, _)) = number_after(&text, "the memory is still ") {
         return (0, shortfall(plan) == Some(gib));
     }
     let mut changed = plan.clone();
@@ -134,7 +134,7 @@ fn follow_step(plan: &mut Plan, step: &str) -> (usize, bool) {
     let overview = analysis.overview().unwrap();
     let holds = if let Some((_, status)) = text.split_once("the cluster is then ") {
         status.starts_with(&overview.status().label().to_lowercase())
-    } else if let Some((_, rest)) = number_after(&text, "drops from ") {
+    } else if let Some((_, rest)) = number_after(&text, "the shortfall then drops from ") {
         number_after(rest, " to ").map(|(gib, _)| gib) == shortfall(&changed)
     } else if text.contains("the total memory is then enough") {
         shortfall(&changed).is_none()
@@ -144,7 +144,7 @@ fn follow_step(plan: &mut Plan, step: &str) -> (usize, bool) {
             .evaluate_hosts(&failures.worst(), headroom_model::settings::Effort::QUICK)
             .down
             .len() as u64;
-        number_after(rest, ", ").map_or(0, |(vms, _)| vms) == down
+        number_after(rest, " to ").map(|(vms, _)| vms) == Some(down)
     } else {
         kind == 3 && (!text.contains("ha then restarts") || changed.policy.ha_enabled == Some(true))
     };

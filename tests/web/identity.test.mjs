@@ -254,6 +254,8 @@ test('Sizing changes neither the target of a cluster nor the views of the exampl
   await section(page, 'Sizing');
   await page.getByLabel('Must survive').selectOption('2');
   assert.equal((await saved(page, /shop1.*failures=2|failures=2.*shop1/)).policy?.tolerate, undefined);
+  await page.getByRole('heading', { name: /^Today's cluster (lacks|loses|cannot)/ }).waitFor();
+  await section(page, 'Overview');
   await verdictOf(page).getByText('Safe', { exact: true }).waitFor();
   assert.deepEqual(problems, []);
 });

@@ -48,7 +48,7 @@ test('an export shows the clusters at risk, each with a next step, within 2 step
     ['No HA', 'Not safe', '0 → 1', /^Enable HA/],
     ['Rules', 'Unconfirmed', '0 → 1', /^Import /],
     ['Good', 'Safe', '1', /^Nothing needs fixing/],
-    ['Branch', 'Standalone', '–', /^Review this host/],
+    ['Branch', 'Standalone', '–', /^Add a host, or accept/],
   ];
   assert.deepEqual(await page.locator('.fleet-name').allInnerTexts(), expected.map(([name]) => name));
   for (const [name, status, failures, step] of expected) {

@@ -143,7 +143,7 @@ test('1 TiB hosts are counted for Azure Local and Proxmox VE in five steps, and 
   // 2,880 GiB need four hosts at 90%, and one more may fail.
   assert.equal(counts['Proxmox VE'], 5);
   assert.equal(await page.locator('#sizing-count-2').getAttribute('placeholder'), '5 (auto)');
-  assert.match((await columns(page)).at(-1).Reason, /It takes 5 hosts to keep 102\sGiB \(10%\) of each host's memory free\. Without margins, you need 4\./);
+  assert.match((await columns(page)).at(-1).Reason, /It takes 5 hosts to keep 102\sGiB \(10%\) of each host's memory free\. Without margins, 4 would do\./);
   const { y, height } = await page.getByRole('row', { name: /^Hosts that can fail/ }).boundingBox();
   assert.ok(y >= 0 && y + height <= page.viewportSize().height, 'the results are on the screen');
 

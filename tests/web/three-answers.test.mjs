@@ -145,7 +145,7 @@ test('the CPU peak and one link field edit the plan, and imported names stay out
   for (const host of plan.hosts) host.clockMhz = 2000;
   const buffer = Buffer.from(JSON.stringify(plan));
   await page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer });
-  const [peak, snapshot] = [page.getByLabel('CPU peak'), page.getByText('CPU is a snapshot; N+1 holds up to 3.2 times that load.')];
+  const [peak, snapshot] = [page.getByLabel('CPU peak'), page.getByText('The CPU load is one reading, not a peak. The cluster keeps N+1 up to 3.2 times that load.')];
   await snapshot.waitFor();
   await peak.pressSequentially('6\n');
   await page.getByRole('alert').getByText('below the measured load of 20 GHz').waitFor();

@@ -147,7 +147,7 @@ fn a_sizing_names_the_need_that_sets_its_count() {
         typed("--hosts 4,256GiB,32 --vms 18,16GiB,2 --vms 1,128GiB,8 --platform hyper-v-2025");
     let text = ask("size --host 256GiB,32", &plan);
     assert_contains(&text, "4 3 Largest VM Safe");
-    assert_contains(&text, "need only 3 hosts and a planned placement");
+    assert_contains(&text, "need only 3 hosts if you choose the host of each VM");
 }
 
 #[test]
@@ -186,7 +186,7 @@ fn a_patch_window_names_a_proposed_placement_and_counts_each_vm_once() {
         typed("--hosts 3,256GiB,32 --vms 1,190GiB,8 --vms 22,8GiB,2 --platform hyper-v-2025");
     let text = ask("assess --window 8h", &plan);
     assert_contains(&text, NOTE);
-    assert_contains(&text, "23 VMs are moved");
+    assert_contains(&text, "The update moves 23 VMs");
     let plan = typed("--hosts 3,256GiB,32 --vms 12,8GiB,2 --platform hyper-v-2025");
     assert!(!ask("assess --window 8h", &plan).contains(NOTE));
 }

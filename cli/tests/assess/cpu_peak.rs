@@ -26,18 +26,18 @@ fn ask(command: &str, clusters: &[&str]) -> (i32, String) {
 #[test]
 fn every_route_gives_the_multiple_of_a_snapshot() {
     for (command, expected) in [
-        ("assess", "CPU is a snapshot; N+1 holds up to 2.2 times that load."),
-        ("assess --format overview", "N+1 holds up to 2.2 times"),
+        ("assess", "not a peak. The cluster keeps N+1 up to 2.2 times that load."),
+        ("assess --format overview", "keeps N+1 up to 2.2 times"),
         ("assess --format json", "2.2 times that load"),
         ("assess --format markdown", "2.2 times that load"),
-        ("assess --set policy.haEnabled=false", "at N+1, the cores suffice for 2.2 times"),
-        ("what-if --add-vms 1,16GiB,8", "N+1 holds up to 1.6 times"),
+        ("assess --set policy.haEnabled=false", "At N+1, the cores suffice for 2.2 times"),
+        ("what-if --add-vms 1,16GiB,8", "keeps N+1 up to 1.6 times"),
         ("size --host 256GiB,20", "1.7 times that load, at the CPU target of 80%"),
     ] {
         let (_, text) = ask(command, &["a"]);
         assert!(text.contains(expected), "{command}: {text}");
         let (status, text) = ask(&format!("{command} --cpu-peak 40GHz"), &["a"]);
-        assert!(status == 0 && !text.contains("is a snapshot"), "{command}: {text}");
+        assert!(status == 0 && !text.contains("one reading"), "{command}: {text}");
     }
     assert!(ask("assess", &["a", "b"]).1.contains("2.2 times that load"));
 }

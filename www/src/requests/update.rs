@@ -324,3 +324,29 @@ fn totals(plan: &Plan) -> [(&'static str, String); 4] {
         ("vCPUs", count(vcpus)),
     ]
 }
+
+#[cfg(test)]
+mod tests {
+    use headroom_model::model::{HostGroup, PlatformId, VmGroup};
+
+    use super::*;
+
+    fn typed(name: &str, hosts: u32) -> Plan {
+        let mut plan = Plan::empty(name, PlatformId::HyperV2022);
+        plan.hosts.push(HostGroup {
+            count: hosts,
+            ..HostGroup::new("host01", Memory::from_gib(256), 32)
+        });
+        plan.vms.push(VmGroup { count: 20, ..VmGroup::new("vm-8g-01", Memory::from_gib(8), 2) });
+        plan
+    }
+
+    #[test]
+    fn a_typed_link_updates_the_plan_of_its_name_and_not_the_one_with_most_hosts() {
+        let (input, stated) = (typed("My cluster", 6), Stated::whole_plan());
+        let position = |plans: &[&Plan]| typed_match(plans, &input, &stated).map(|found| found.0);
+        let (own, larger) = (typed("My cluster", 5), typed("Paris", 8));
+        assert_eq!([position(&[&own, &larger]), position(&[&larger, &own])], [Some(0), Some(1)]);
+        assert_eq!(position(&[&typed("Lyon", 5), &larger]), Some(0));
+    }
+}

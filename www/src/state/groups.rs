@@ -1,6 +1,6 @@
 //! Bulk operations on the rows of the host and VM tables.
 
-use headroom_model::base::sorting::inserted;
+use headroom_model::base::sorting::{inserted, sort_by_key};
 use std::collections::BTreeSet;
 
 use headroom_model::model::Plan;
@@ -102,16 +102,18 @@ fn insert_rows<T: Clone>(
 }
 
 fn sorted_rows<T: HasSettings + PartialEq>(plan: &Plan, groups: &[T], path: Path) -> Vec<T> {
-    let mut sorted = groups.to_vec();
     let Some(setting) = T::fields().find(|setting| setting.path == path) else {
-        return sorted;
+        return groups.to_vec();
     };
     let key = |group: &T| match setting.effective(group, plan).value {
         Value::Number(number) => (number, String::new()),
         Value::Text(text) => (0, text.to_lowercase()),
         Value::None | Value::Names(_) | Value::Disks(_) | Value::Ports(_) => (0, String::new()),
     };
-    sorted.sort_by_cached_key(key);
+    let (keys, mut order) =
+        (Vec::from_iter(groups.iter().map(key)), Vec::from_iter(0..groups.len()));
+    sort_by_key(&mut order, |position| &keys[*position]);
+    let mut sorted = Vec::from_iter(order.into_iter().map(|position| groups[position].clone()));
     if sorted == groups {
         sorted.reverse();
     }

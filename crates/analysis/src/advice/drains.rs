@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 
 use headroom_assess::assess::Assessment;
 use headroom_assess::migration::schedule::{
-    DrainPlatform, HostSchedule, MoveKind, RollingUpdate, Step, UnitMove, WaveCheck, WaveConcern,
-    drain_concurrency, parallel_update, platform_update,
+    DrainPlatform, HostSchedule, RollingUpdate, UnitMove, WaveCheck, WaveConcern,
+    drain_concurrency, parallel_update, platform_tolerance, platform_update,
 };
 use headroom_model::model::{CheckKind, Plan, VmGroup};
 use headroom_model::settings::{EffectiveOperations, Effort};
@@ -32,6 +32,18 @@ pub(crate) fn schedule(
 ) -> RollingUpdate {
     with_platform(plan, assessment, effort, |platform, check| {
         platform_update(platform, max_hosts, check)
+    })
+}
+
+/// The failures that such an update tolerates throughout.
+pub(crate) fn tolerance(
+    plan: &Plan,
+    assessment: &Assessment,
+    max_hosts: Option<u32>,
+    effort: Effort,
+) -> Option<u32> {
+    with_platform(plan, assessment, effort, |platform, check| {
+        platform_tolerance(platform, max_hosts, check)
     })
 }
 
@@ -75,12 +87,7 @@ pub(crate) fn most_stopped(
 ) -> u32 {
     with_platform(plan, assessment, effort, |platform, _| {
         platform.prefer_live();
-        let stopped = |host: &HostIndex| {
-            let steps = platform.drain(&[*host], 1, &[], &|_, _, _| None).schedule.steps;
-            let stops = |step: &&Step| !step.back && matches!(step.way, MoveKind::ShutDown(_));
-            steps.iter().filter(stops).count() as u32
-        };
-        hosts.iter().map(stopped).max().unwrap_or(0)
+        hosts.iter().map(|host| platform.stopped_vm_count(*host)).max().unwrap_or(0)
     })
 }
 

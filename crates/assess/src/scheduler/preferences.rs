@@ -8,9 +8,9 @@
 //! Invariant: every host whose recovery is not confirmed with the final pins is reported as
 //! unresolved. The number of pins need not be minimal.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::sorting::{set_of, sort_by_key};
 use headroom_model::edit::names::split_vm_group;
 use headroom_model::model::{Plan, PlatformId};
 use headroom_model::settings::Effort;
@@ -57,7 +57,7 @@ impl Preferences {
     /// The number of VMs that get a preference or a restriction.
     pub fn vm_count(&self) -> usize {
         let restricted = self.restrictions.iter().map(|rule| rule.vm);
-        self.list.iter().map(|pin| pin.vm).chain(restricted).collect::<BTreeSet<_>>().len()
+        set_of(self.list.iter().map(|pin| pin.vm).chain(restricted)).len()
     }
 
     /// Like [`with_preferences`], and with the restrictions as possible owners.

@@ -158,7 +158,7 @@ impl Plan {
                 .map(move |index| (super::member_name(&host.name, host.count, index), host))
         });
         let mut hosts: BTreeMap<String, (&HostGroup, u64)> =
-            members.map(|(name, host)| (name, (host, 0))).collect();
+            crate::base::sorting::inserted(members.map(|(name, host)| (name, (host, 0))));
         let (mut excludes_host, mut total) = (false, 0);
         for vm in &self.vms {
             let used = amount(&vm.labels, name).filter(|_| vm.power == super::Power::Running);

@@ -362,7 +362,7 @@ impl Changes<'_> {
         let (old_rules, new_rules) = (rule_members(before), rule_members(after));
         let none = BTreeSet::new();
         let remaining: BTreeSet<&usize> = inserted(pairs.vms.iter().flatten());
-        for name in old_rules.keys().chain(new_rules.keys()).collect::<BTreeSet<_>>() {
+        for name in inserted::<BTreeSet<_>, _>(old_rules.keys().chain(new_rules.keys())) {
             let [old, new] = [&old_rules, &new_rules].map(|rules| rules.get(name).unwrap_or(&none));
             let staying: BTreeSet<usize> = inserted(new.iter().filter_map(|vm| pairs.vms[*vm]));
             let (dropped, removed): (Vec<&usize>, _) =

@@ -213,6 +213,26 @@ mod tests {
         assert_eq!(**undone.reduce(Action::Undo).plan(), cluster());
     }
 
+    #[test]
+    fn an_edit_that_makes_the_cluster_safe_ends_the_preview_of_a_fix() {
+        use crate::requests::{assess::Assess, run_sync};
+        let assess = |model: Rc<Model>| {
+            let (plan, report) = (model.plan().clone(), Rc::new(run_sync(Assess, model.plan())));
+            model.reduce(Action::Assessed(plan, report))
+        };
+        let with_vms = |model: Rc<Model>, count: &str| {
+            let field = crate::state::TableKind::Vms.field(0, "vms[].count");
+            assess(model.reduce(Action::Edit(Edit::Text(field, count.to_owned()))))
+        };
+        let model = with_vms(Rc::new(Model::new(Rc::new(cluster()), Rc::default(), 0)), "80");
+        let mut after = Plan::clone(model.plan());
+        after.hosts[1].cores = 128;
+        let change = ProposedChange { before: model.plan().clone(), after: Rc::new(after) };
+        let model = with_vms(model.reduce(Action::Preview(change)), "90");
+        assert!(proposed(&model).is_some());
+        assert_eq!(proposed(&with_vms(model, "2")), None);
+    }
+
     fn send(model: Rc<Model>, action: ProposalAction) -> Rc<Model> {
         model.reduce(Action::Proposal(action))
     }

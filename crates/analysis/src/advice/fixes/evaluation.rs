@@ -166,7 +166,7 @@ fn patches_too_many(plan: &Plan, assessment: &Assessment) -> bool {
     automatic.operations.hosts_at_once = None;
     let [requested, safe] = [plan, &automatic].map(|plan| {
         let max_hosts = EffectiveOperations::from_plan(plan).hosts_at_once.value;
-        drains::schedule(plan, assessment, max_hosts, Effort::INTERACTIVE).tolerates()
+        drains::tolerance(plan, assessment, max_hosts, Effort::INTERACTIVE)
     });
     requested < safe
 }

@@ -105,7 +105,7 @@ fn fragmented(hosts: u32) -> Plan {
 
 #[test]
 fn a_drain_searches_for_space_only_for_its_own_host() {
-    let plan = fragmented(12);
+    let plan = fragmented(24);
     let analysis = Analysis::new(&plan, Effort::THOROUGH);
     analysis.overview().unwrap();
     let drain = [Change::Drain { host: "h3".to_owned() }];

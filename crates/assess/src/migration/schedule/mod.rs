@@ -61,7 +61,8 @@ pub use platform_drain::{DrainPlatform, DrainScheduler, PredictedDrain, stops_co
 pub use services::spare_nodes;
 pub use services::{ServiceOutage, service_outages};
 pub use update::{
-    drain_concurrency, explain_waves, parallel_update, platform_update, rolling_update,
+    drain_concurrency, explain_waves, parallel_update, platform_tolerance, platform_update,
+    rolling_update,
 };
 
 /// Concurrencies up to this value are simulated even if the limit is lower.

@@ -145,6 +145,20 @@ impl<'a> DrainPlatform<'a> {
         drain(&planner, &self.moves, Limits::from_plan(self.plan), wave, concurrency)
     }
 
+    /// The number of VMs that the drain of one host shuts down.
+    pub fn stopped_vm_count(&self, host: HostIndex) -> u32 {
+        let planner = WavePlanner::for_hosts(self.cluster, self.placement, &[], self.effort);
+        let wave = self.apply(&planner, planner.wave(&[host]));
+        let can_move = |vm: &VmIndex| self.kinds[self.moves.shape(*vm)].is_some();
+        let is_stopped = |unit: &UnitIndex| {
+            self.placement.host_of(*unit) == Some(host)
+                && (wave.down.iter().any(|(down, _)| down == unit)
+                    || !self.cluster.unit(*unit).vms.iter().all(can_move))
+        };
+        let stopped = self.cluster.unit_indices().filter(is_stopped);
+        stopped.map(|unit| self.cluster.unit(unit).vms.len() as u32).sum()
+    }
+
     /// The wave as the platform drains it, with the tolerance that `check` confirms.
     ///
     /// Several hosts enter maintenance together. If the platform's targets are then worse than the

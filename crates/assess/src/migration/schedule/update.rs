@@ -54,6 +54,19 @@ pub fn platform_update(
     )
 }
 
+/// [`RollingUpdate::tolerates`] of [`platform_update`], without simulating any migration.
+pub fn platform_tolerance(
+    platform: &DrainPlatform,
+    max_wave_size: Option<u32>,
+    check: WaveCheck,
+) -> Option<u32> {
+    let DrainPlatform { plan, cluster, placement, effort, .. } = *platform;
+    with_search(plan, cluster, placement, check, effort, |search| {
+        let (candidates, _) = search.all_candidates(max_wave_size, Some(platform));
+        candidates.iter().map(|waves| Risk::of(waves).tolerates.0).max()?
+    })
+}
+
 /// The concurrency of [`platform_update`], for a drain of these hosts. It leaves out any other host
 /// whose VMs fit only after a search for further moves.
 pub fn drain_concurrency(
@@ -186,12 +199,20 @@ impl UpdateSearch<'_> {
         max_wave_size: Option<u32>,
         platform: Option<&DrainPlatform>,
     ) -> RollingUpdate {
+        let (candidates, are_fewest) = self.all_candidates(max_wave_size, platform);
+        self.best(candidates, are_fewest)
+    }
+
+    fn all_candidates(
+        &mut self,
+        max_wave_size: Option<u32>,
+        platform: Option<&DrainPlatform>,
+    ) -> (Vec<Vec<Wave>>, bool) {
         let safe_groupings = match max_wave_size {
             Some(0 | 1) => Vec::new(),
             _ => self.grouping.safe_groupings(),
         };
-        let (candidates, are_fewest) = self.candidates(&safe_groupings, max_wave_size, platform);
-        self.best(candidates, are_fewest)
+        self.candidates(&safe_groupings, max_wave_size, platform)
     }
 
     /// Confirms the safe groupings whose largest wave has this size, or else builds another

@@ -10,7 +10,7 @@
 
 use std::cmp::Ordering;
 
-use headroom_model::base::sorting::sort_by;
+use headroom_model::base::sorting::{sort_by, sort_by_key};
 use headroom_model::model::pacemaker::INFINITY;
 use headroom_solver::cluster::{HostIndex, Size};
 
@@ -112,7 +112,7 @@ impl Transition<'_> {
         if let Turns::Ranked(ranks) = self.turns
             && !resources.is_sorted_by_key(|resource| ranks[*resource])
         {
-            resources.sort_unstable_by_key(|resource| ranks[*resource]);
+            sort_by_key(resources, |resource| ranks[*resource]);
         }
         let home = |resource: &usize| cib.shortcuts.unconstrained.get(*resource);
         for neighbors in resources.chunk_by(|a, b| home(a) == home(b)) {

@@ -58,7 +58,7 @@ fn paragraph(overview: Overview, step: &InterimStep) -> String {
             "Give your important VMs a high restart priority, so that they restart first. {}After a \
              failure, the memory is still {} short.",
             if overview.assessment().simulator.preempts() {
-                "HA may then stop other running VMs to make room for them. "
+                "HA may then stop other running VMs to free capacity for them. "
             } else {
                 ""
             },
