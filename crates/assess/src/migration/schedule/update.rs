@@ -75,6 +75,9 @@ pub fn drain_concurrency(
     max_wave_size: Option<u32>,
 ) -> u32 {
     let DrainPlatform { plan, cluster, placement, effort, .. } = *platform;
+    if Limits::from_plan(plan).at_once == 1 {
+        return 1;
+    }
     with_search(plan, cluster, placement, &|_, _, _| None, effort, |search| {
         search.drained = Some(drained.to_vec());
         search.run(max_wave_size, Some(platform)).schedule.at_once
