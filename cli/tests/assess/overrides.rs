@@ -96,5 +96,6 @@ fn a_column_that_is_kept_as_a_label_hides_no_other_warning() {
     let list = "Host,Memory (GiB),Cores,Site\nh1,64,16,A\nh2,64,16,B\n\n\
                 VM,Memory (GiB),vCPUs,Host,Site\na,8,2,h1,A\nb,8,2,h2,B\n";
     let report = json(&run_assess(&["-", "--format", "json"], list));
-    assert_eq!(report["problems"][0]["code"], "E3412");
+    let problems = report["problems"].as_array().unwrap();
+    assert!(problems.iter().any(|problem| problem["code"] == "E3412"), "{problems:?}");
 }

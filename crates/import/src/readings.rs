@@ -301,7 +301,7 @@ impl ColumnPlace {
 
     /// For a finding that names the column.
     pub(crate) fn see_cell(&self, cell: &str) -> String {
-        self.see(format!("One such cell contains “{}”", excerpt(cell.trim())))
+        self.see(format!("See, for example, the cell “{}”", excerpt(cell.trim())))
     }
 
     /// For a finding that does neither.

@@ -94,7 +94,7 @@ fn assert_rejected(text: &str, code: &str, values: &[&str]) -> Problem {
 #[test]
 fn reads_vm_table() {
     let opened = open(
-        "VM,vCPUs,Memory (GiB),Current host,Priority,HA,Anti-affinity group,State,Count,Room\n\
+        "VM,vCPUs,Memory (GiB),Current host,Priority,HA,Anti-affinity group,State,Count,Wing\n\
          web1,4,8,esx1,high,yes,web,running,1,jane\n\
          \"db, old\",2,1.5,esx2,Low,no,,powered off,3,\n",
     );

@@ -24,7 +24,7 @@ fn follow(export: &mut Export, instruction: &str, moves: &[(String, String)]) {
         ["Enable", "HA", "for", "the", "cluster"] => export.cluster.set("A", "HA enabled", "True"),
         ["Enable", "host", "monitoring"] => export.cluster.set("A", "Host monitoring", "enabled"),
         ["Set", "the", "VM", "restart", "priority", ..] => export.vms.set("*", PRIORITY, "medium"),
-        ["Set", "DRS", "to", "fully", "automated", "and", "turn", "it", "on", ..] => {
+        ["Turn", "on", "DRS", "and", "set", "it", "to", "fully", "automated", ..] => {
             export.cluster.set("A", "DRS enabled", "True");
             export.cluster.set("A", "DRS default VM behavior", "fullyAutomated")
         }

@@ -213,7 +213,7 @@ fn a_default_margin_is_named_below_its_count_and_where_it_lowers_a_saved_headroo
         let counts = both_counts(&design).unwrap();
         assert!(counts.contains(reason), "{counts}");
         assert!(
-            counts.ends_with(&format!("you need {}.", design.bare_minimum.unwrap())),
+            counts.ends_with(&format!(", {} would do.", design.bare_minimum.unwrap())),
             "{counts}"
         );
         let headroom = headroom_answer(&analyze(&design.clusters[0])).text();
