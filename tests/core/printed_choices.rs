@@ -47,7 +47,7 @@ fn follow_settings(plan: &mut Plan, text: &str) {
     if text.contains("enable ha") {
         plan.policy.ha_enabled = Some(true);
     }
-    if text.contains("automate drs") || text.contains("drs to fully automated") {
+    if text.contains("automate drs") || text.contains("turn on drs") {
         plan.policy.after_failure = Some(headroom_model::model::AfterFailure::Rearrange);
     }
     for mode in plan.schedulers().iter().copied() {
