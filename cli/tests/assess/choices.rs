@@ -91,3 +91,21 @@ fn a_missing_gpu_does_not_suggest_a_smaller_vm() {
     let screen = words(&run_assess(&cluster, "").stdout);
     assert!(screen.contains("lack of GPUs") && !screen.contains("smaller"), "{screen}");
 }
+
+#[test]
+fn shared_storage_is_free_only_if_the_cluster_has_some() {
+    let screen = |local: &str| {
+        let cluster = ["--platform", "vsphere-8", "--hosts", "3,128GiB,16", "--vms", "6,8GiB,2"];
+        let more = ["--vms", "2,4GiB,2", "--set", &format!("vms[{local}].localDisks=true")];
+        run_assess(&[&cluster[..], &more].concat(), "").stdout
+    };
+    let all_local = screen("");
+    assert!(all_local.contains("Not safe") && !all_local.contains("Free fix"), "{all_local}");
+    assert!(!screen("vm-4g-01").contains("Other hardware"));
+}
+
+#[test]
+fn the_advice_keeps_the_steps_until_the_hardware_arrives() {
+    let cluster = ["--hosts", "4,256GiB,32", "--vms", "52,16GiB,2", "--advice"];
+    assert!(run_assess(&cluster, "").stdout.contains("high restart priority"));
+}

@@ -721,3 +721,13 @@ fn an_export_of_only_vms_says_that_the_hosts_are_as_saved() {
     assert!(job.assert_passes(&only_vms, &[]).stdout.contains("Alpha and Beta are as saved"));
     assert!(!job.assert_passes(&full, &[]).stdout.contains("as saved"));
 }
+
+#[test]
+fn a_drained_host_returns_to_service_when_a_list_shows_its_vms_again() {
+    let list = "Host,Memory (GiB),Cores\nn1,48,16\nn2,48,16\nn3,48,16\n\n\
+                VM,Memory (GiB),vCPUs,Host\na,16,2,n1\nb,16,2,n2\nc,16,2,n3\n";
+    let arguments = ["-", "--platform", "vsphere-8", "--drain", "n1", "--save", "-"];
+    let drained = write_file("nightly-drained.json", &run("what-if", &arguments, list).stdout);
+    let status = |text: &str| run_assess(&[&drained, "-", "--require", "1"], text).status;
+    assert_eq!([status(&list.replace("2,n1", "2,n2")), status(list)], [1, 0]);
+}

@@ -42,15 +42,18 @@ impl Paste {
                 ));
             }
         }
-        if self.is_filtered && lines.len() > self.rows.len() {
+        let named = self.named_rows(plan, &lines);
+        // Beside rows that are matched by name, another name is a new row and not a rename.
+        let is_by_name = named.iter().any(Option::is_some);
+        let positions = if is_by_name { &[][..] } else { &self.rows };
+        if self.is_filtered && named.iter().filter(|row| row.is_none()).count() > positions.len() {
             return Err(format!(
-                "You pasted {}, but the search shows {} from this cell on. Clear the search to add rows.",
+                "You pasted {}, but the search shows {} for them. Clear the search to add rows.",
                 counted(lines.len() as u64, "line", "lines"),
-                counted(self.rows.len() as u64, "row", "rows"),
+                counted((positions.len() + named.iter().flatten().count()) as u64, "row", "rows"),
             ));
         }
-        let named = self.named_rows(plan, &lines);
-        let mut others = self.rows.iter().copied().filter(|row| !named.contains(&Some(*row)));
+        let mut others = positions.iter().copied();
         let rows = Vec::from_iter(named.iter().map(|named| {
             named.or_else(|| others.next()).unwrap_or_else(|| {
                 add_row(plan);
@@ -176,6 +179,8 @@ mod tests {
         assert_eq!(plan.vms, cluster().vms);
         let vms = paste(TableKind::Vms, &[0, 1, 2, 3], 0, "x\t1\t16\t2\nw\t1\t4\t2");
         assert_eq!(sizes(vms), [4.0, 16.0, 8.0, 8.0]);
+        let mixed = paste(TableKind::Vms, &[0, 1, 2, 3], 0, "x\t1\t16\t2\nnew\t1\t4\t2");
+        assert_eq!(sizes(mixed), [8.0, 16.0, 8.0, 8.0, 4.0]);
     }
 
     #[test]

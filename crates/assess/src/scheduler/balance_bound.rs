@@ -23,6 +23,7 @@ pub(super) struct BalanceBound<'a> {
     vms: Vec<Option<&'a [VmIndex]>>,
     /// The maximum number of hosts from which anti-affinity excludes one VM.
     max_blocked: usize,
+    restart_memory: &'a [i64],
 }
 
 impl<'a> BalanceBound<'a> {
@@ -34,7 +35,13 @@ impl<'a> BalanceBound<'a> {
         by_host: &'a [Vec<VmIndex>],
         blocked_hosts: &dyn Fn(VmIndex) -> Option<usize>,
     ) -> BalanceBound<'a> {
-        let mut bound = BalanceBound { layout, max_failed, vms: Vec::new(), max_blocked: 0 };
+        let mut bound = BalanceBound {
+            layout,
+            max_failed,
+            vms: Vec::new(),
+            max_blocked: 0,
+            restart_memory: layout.restart_memory(),
+        };
         for vms in by_host {
             let max_blocked = vms
                 .iter()
@@ -51,7 +58,7 @@ impl<'a> BalanceBound<'a> {
 
     #[inline]
     pub(super) fn memory(&self, vm: VmIndex) -> i64 {
-        self.layout.restart_demand(vm)[Dimension::Memory]
+        self.restart_memory[vm.position()]
     }
 
     /// The largest total of `amount` over the VMs that one failure displaces.

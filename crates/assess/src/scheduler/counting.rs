@@ -8,6 +8,7 @@
 //! Invariant: no order sends more memory to a host than that. Without rules and priorities, some
 //! order sends exactly that much, and `witness` constructs it.
 
+mod deficits;
 mod witness;
 
 use headroom_model::base::sorting::sort_by_key;
@@ -15,6 +16,7 @@ use headroom_solver::cluster::{Dimension, HostIndex, VmIndex};
 
 use super::bound::exceeds_without_largest;
 use super::layout::Layout;
+use deficits::Deficits;
 
 /// A VM whose host the scheduler chooses.
 pub(super) struct Start {
@@ -90,8 +92,8 @@ pub(super) struct CountedRecovery<'a> {
     classes: Vec<Class>,
     /// The VMs whose only candidate is each host.
     pinned: Vec<i64>,
-    /// For each tier, the name's rank and the highest count of each surviving host, with its pinned VMs.
-    rivals: Vec<[Vec<i32>; 2]>,
+    /// For each tier, those of the highest counts with the pinned VMs.
+    deficits: Vec<Deficits>,
     /// Whether the starts describe the whole recovery. Otherwise it must also be simulated.
     pub(super) is_complete: bool,
     /// Whether rules may make some order fail even without an overload by the starts.
@@ -108,7 +110,7 @@ impl<'a> CountedRecovery<'a> {
             tiers: Vec::new(),
             classes: Vec::new(),
             pinned: vec![0; layout.cluster.hosts.len()],
-            rivals: Vec::new(),
+            deficits: Vec::new(),
             is_complete: true,
             is_doubtful: false,
         }
@@ -147,12 +149,11 @@ impl<'a> CountedRecovery<'a> {
             class.starts.sort_unstable_by_key(key);
         }
         sort_by_key(&mut self.classes, |class| key(&class.starts[0]));
-        let of_online = |value: &dyn Fn(HostIndex) -> i64| {
-            Vec::from_iter(self.online.iter().map(|host| value(*host) as i32))
-        };
-        self.rivals = Vec::from_iter(self.tiers.iter().map(|tier| {
-            let ranks = of_online(&|host| simulator.nodes[host].name_rank.into());
-            [ranks, of_online(&|host| tier.max_counts[host] + self.pinned[host])]
+        let vms = self.classes.iter().map(|class| class.vm_count).sum();
+        self.deficits = Vec::from_iter(self.tiers.iter().map(|tier| {
+            let hosts =
+                Vec::from_iter(self.online.iter().map(|host| self.rank_and_count(tier, *host)));
+            Deficits::new(&hosts, simulator.nodes.len(), vms)
         }));
         let sums = self.sums_of_largest();
         let mut overloads: Vec<Overload> = Vec::new();
@@ -292,13 +293,11 @@ impl<'a> CountedRecovery<'a> {
         if candidates.hosts.is_some() || candidates.max_closed > 0 {
             return !exceeds_without_largest(deficits, candidates.max_closed, available);
         }
-        // The same sum for all surviving hosts, in a form that compiles to vector instructions.
-        let ([ranks, counts], own_rank) = (&self.rivals[candidates.tier], nodes[host].name_rank);
-        let deficit = |(rank, count): (&i32, &i32)| {
-            let deficit = reached as i32 + i32::from(*rank < own_rank as i32) - count;
-            if *rank == own_rank as i32 { 0 } else { deficit.max(0) }
-        };
-        i64::from(ranks.iter().zip(counts).map(deficit).fold(0, i32::wrapping_add)) <= available
+        self.deficits[candidates.tier].before(self.rank_and_count(tier, host), reached) <= available
+    }
+
+    fn rank_and_count(&self, tier: &Tier, host: HostIndex) -> (u32, i64) {
+        (self.layout.simulator.nodes[host].name_rank, tier.max_counts[host] + self.pinned[host])
     }
 
     /// The memory of a start. On a host where it cannot run, it is more than fits.

@@ -1,6 +1,7 @@
 //! A placement prepared for simulating many failures. Searches update it one unit at a time.
 
 use std::borrow::Cow;
+use std::cell::OnceCell;
 
 use headroom_solver::cluster::{
     Claim, Cluster, Dimension, FreeCapacity, HostIndex, Placement, Priority, Size, UnitIndex, Vm,
@@ -54,6 +55,10 @@ pub struct Layout<'a> {
     pub(super) sheddable: Vec<Size>,
     /// The number of VMs on each host.
     pub(super) vm_counts: Vec<u32>,
+    /// The host of each VM, which is faster to read than that of its unit.
+    vm_hosts: Vec<Option<HostIndex>>,
+    /// The memory of [`Layout::restart_demand`] for each VM, found on first use.
+    restart_memory: OnceCell<Vec<i64>>,
     /// The batches that restart when each host fails, in plan order.
     pub(super) batches: Vec<Vec<RestartBatch<'a>>>,
     /// Whether some preferred owners are left out, because the order in which they are tried is unknown.
@@ -109,6 +114,8 @@ impl<'a> Layout<'a> {
             soft: has_soft_rules.then(|| FreeCapacity::empty(cluster, true)),
             sheddable: vec![Size::ZERO; host_count],
             vm_counts: vec![0; host_count],
+            vm_hosts: vec![None; cluster.vms.len()],
+            restart_memory: OnceCell::new(),
             batches: (0..host_count)
                 .map(|_| Vec::with_capacity(cluster.units.len().div_ceil(host_count)))
                 .collect(),
@@ -189,6 +196,7 @@ impl<'a> Layout<'a> {
 
         let (mut demand, mut priority) = (Size::ZERO, None::<Priority>);
         for index in &cluster.unit(unit).vms {
+            self.vm_hosts[*index] = Some(host);
             let vm = &cluster.vms[*index];
             if is_in_batch(vm, kind.restarts && self.simulator.defers_optional_vms()) {
                 demand += self.restart_demand(*index);
@@ -224,6 +232,9 @@ impl<'a> Layout<'a> {
         self.sheddable[host] -= sheddable;
         self.vm_counts[host] -= self.cluster.unit(unit).vms.len() as u32;
         self.batches[host].retain(|batch| batch.unit != unit);
+        for vm in &self.cluster.unit(unit).vms {
+            self.vm_hosts[*vm] = None;
+        }
         if retained.exclusions.is_empty() {
             return;
         }
@@ -292,8 +303,17 @@ impl<'a> Layout<'a> {
     }
 
     /// The host of a VM.
+    #[inline]
     pub(super) fn host_of(&self, vm: VmIndex) -> Option<HostIndex> {
-        self.placement.host_of(self.cluster.vms[vm].unit?)
+        self.vm_hosts[vm]
+    }
+
+    /// The memory of each VM when it restarts, in KiB.
+    pub(super) fn restart_memory(&self) -> &[i64] {
+        self.restart_memory.get_or_init(|| {
+            let vms = (0..self.cluster.vms.len() as u32).map(VmIndex);
+            vms.map(|vm| self.restart_demand(vm)[Dimension::Memory]).collect()
+        })
     }
 
     /// The current demand of a VM. One that restarted after an earlier failure keeps its restart

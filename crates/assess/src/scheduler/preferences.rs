@@ -159,9 +159,9 @@ impl PinSearch<'_> {
 
     fn succeeds(&mut self, host: HostIndex) -> bool {
         let mut budget = Budget::with_search_steps(TRIAL_SEARCH_STEPS);
-        let judgment = self.engine.judge(&[host], false, &mut budget);
+        let succeeds = self.engine.succeeds(&[host], &mut budget);
         self.steps += budget.used + 10 * self.cluster.vms.len() as u64;
-        matches!(judgment, Judgment::Succeeds)
+        succeeds
     }
 
     /// The hosts for whose failure a successful recovery is not confirmed with the current pins.

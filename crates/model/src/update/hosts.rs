@@ -5,7 +5,7 @@ use super::matching::{Pairs, unpaired};
 use super::stated::Stated;
 use crate::base::{Interner, Lookup};
 use crate::edit::{BuiltStorage, admit_hosts, references, remove_host};
-use crate::model::{HostGroup, HostState, Plan, Power};
+use crate::model::{HostGroup, HostState, Plan, Power, VmGroup};
 use crate::units::Memory;
 
 /// Gives each host one name in both plans. Only a collector's spelling replaces that of the plan.
@@ -110,4 +110,21 @@ fn clear_unknown_hosts(plan: &mut Plan) -> Vec<String> {
         }
     }
     unknown.into_iter().collect()
+}
+
+/// Returns an emptied host to service if the input has no host states, and shows VMs running there.
+pub(super) fn return_refilled(plan: &mut Plan, before: &Plan, stated: &Stated) {
+    if stated.has_field("hosts[].state") {
+        return;
+    }
+    let runs_vms = |vms: &[VmGroup], host: &String| {
+        vms.iter().any(|vm| vm.power == Power::Running && vm.current_hosts.contains(host))
+    };
+    for host in plan.hosts.iter_mut().filter(|host| host.state != HostState::InService) {
+        let was_out =
+            before.hosts.iter().any(|old| old.name == host.name && old.state == host.state);
+        if was_out && runs_vms(&plan.vms, &host.name) && !runs_vms(&before.vms, &host.name) {
+            host.state = HostState::InService;
+        }
+    }
 }

@@ -112,6 +112,7 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
     devices::remove_outdated_finding(&mut plan, &singles, stated);
     vms::update(&mut plan, &singles, &pairs, stated);
     let unlisted_hosts = hosts::update(&mut plan, &singles, &pairs, stated);
+    hosts::return_refilled(&mut plan, before, stated);
     cluster::remove_outdated_pools(&mut plan, &singles, stated);
     plan.remove_unlikely_labels();
     cluster::keep_peak(&mut plan, before, &singles);

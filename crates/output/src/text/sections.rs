@@ -95,6 +95,11 @@ fn all_advice(outline: &mut Outline, analysis: &Analysis) {
         outline
             .paragraphs(1, problems.map(|problem| format!("{} {}", problem.cause, problem.action)));
     }
+    let interim = analysis.overview().map(advice::meanwhile).unwrap_or_default();
+    if !interim.is_empty() {
+        outline.heading(advice::MEANWHILE);
+        outline.paragraphs(1, interim);
+    }
     section(outline, "Headroom", Some(report::headroom_advice(analysis)));
     section(outline, "Capacity forecast", advice::describe_runway(analysis));
     outline.mark_shortened();

@@ -128,8 +128,15 @@ pub fn steps_for_now(decisions: &[Decision]) -> Vec<String> {
             && decision.fix().is_some_and(|(rank, step)| rank > 0 && step.items.is_empty());
         (!is_replaced).then(|| next.now.iter().map(|step| (&decision.entry.name, step)))
     });
+    // A step follows those that precede it in any cluster, such as turning on HA.
+    let numbered = Vec::from_iter(steps.flat_map(Iterator::enumerate));
+    let latest = |step: &String| {
+        numbered.iter().filter(|(_, other)| other.1 == step).map(|(position, _)| *position).max()
+    };
+    let mut steps = Vec::from_iter(numbered.iter().map(|(_, step)| *step));
+    headroom_model::base::sorting::sort_by_key(&mut steps, |(_, step)| latest(step));
     // No step applies to this many clusters, so each has its names.
-    grouped(steps.flatten(), usize::MAX).into_iter().map(|step| step + ".").collect()
+    grouped(steps, usize::MAX).into_iter().map(|step| step + ".").collect()
 }
 
 /// Sentences on the clusters that may need more than the shopping list has. It may be empty.

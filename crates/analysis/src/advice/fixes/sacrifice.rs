@@ -1,6 +1,6 @@
 //! Decides what an action costs beyond work. An action is free if it has no sacrifice.
 
-use headroom_model::model::{AccessKind, Plan, Protection};
+use headroom_model::model::{AccessKind, Plan, Protection, VmGroup};
 
 use super::super::recommendation::Baseline;
 use super::fix::{Cost, Fix};
@@ -33,6 +33,7 @@ pub(super) fn of_fix(before: Baseline, fix: &Fix) -> Option<Sacrifice> {
             Some(Sacrifice::Safeguard)
         }
         Fix::ShareDisks(vms) if is_any_bound(before.plan, vms) => Some(Sacrifice::Safeguard),
+        Fix::ShareDisks(_) if lacks_shared_storage(before.plan) => Some(Sacrifice::Hardware),
         Fix::LeaveDown { .. } | Fix::LeaveBoundDown { .. } => Some(Sacrifice::Restarts),
         Fix::AddDiskSpace(_)
         | Fix::Enlarge { .. }
@@ -51,6 +52,13 @@ pub(super) fn of_fix(before: Baseline, fix: &Fix) -> Option<Sacrifice> {
 fn is_any_bound(plan: &Plan, names: &[String]) -> bool {
     let mut bound = plan.vms.iter().filter(|vm| vm.host_bound && !vm.is_bound_by_access());
     bound.any(|vm| vm.member_names().any(|name| names.contains(&name)))
+}
+
+/// Whether every VM has only local disks, and the plan names no storage that they could move to.
+fn lacks_shared_storage(plan: &Plan) -> bool {
+    plan.storage.kind.is_none()
+        && plan.pools.is_empty()
+        && plan.vms.iter().all(VmGroup::has_only_local_disks)
 }
 
 /// Whether a protection is the first pool's own, or survives the loss of more drives.

@@ -10,6 +10,7 @@ use headroom_solver::cluster::{HostIndex, VmIndex};
 
 use super::{Engine, Judgment, SchedulerModel};
 use crate::scheduler::budget::Budget;
+use crate::scheduler::counting::CountedRecovery;
 use crate::scheduler::order::Shuffler;
 use crate::scheduler::pacemaker::{self, Settings};
 use crate::scheduler::prediction::Prediction;
@@ -36,13 +37,7 @@ impl Engine<'_> {
         layout.simulator.takes_worst_order().then_some(())?;
         let (mut is_complete, mut is_proved) = (true, true);
         for model in self.undirected_models() {
-            let mut counted = match model {
-                SchedulerModel::Proxmox(manager) => manager.counted(layout, failed),
-                SchedulerModel::Pacemaker(settings) => {
-                    self.cib.as_ref()?.counted(layout, failed, *settings, is_sequence)
-                }
-                _ => return None,
-            };
+            let mut counted = self.counted(model, failed, is_sequence)?;
             if budget.spend(counted.steps()).is_none() {
                 return Some(Judgment::OverBudget);
             }
@@ -70,6 +65,48 @@ impl Engine<'_> {
             }
         }
         if is_proved { is_complete.then_some(Judgment::Succeeds) } else { Some(Judgment::Unproved) }
+    }
+
+    /// Whether [`Engine::judge`] gives [`Judgment::Succeeds`]. This constructs no order that fails.
+    pub(in crate::scheduler) fn succeeds(&self, failed: &[HostIndex], budget: &mut Budget) -> bool {
+        let restarts: usize = failed.iter().map(|host| self.layout.batches[*host].len()).sum();
+        let mut by_counting = || {
+            let simulator = self.layout.simulator;
+            let has_many_orders = simulator.without_known_turn().len()
+                == self.layout.cluster.vms.len()
+                && restarts > MAX_PERMUTED_VMS;
+            (simulator.takes_worst_order() && has_many_orders).then_some(())?;
+            self.undirected_models().next()?;
+            let mut is_complete = true;
+            for model in self.undirected_models() {
+                let mut counted = self.counted(model, failed, false)?;
+                if budget.spend(counted.steps()).is_none()
+                    || counted.is_doubtful
+                    || !counted.worst_overloads(1).is_empty()
+                {
+                    return Some(false);
+                }
+                is_complete &= counted.is_complete;
+            }
+            is_complete.then_some(true)
+        };
+        by_counting()
+            .unwrap_or_else(|| matches!(self.judge(failed, false, budget), Judgment::Succeeds))
+    }
+
+    fn counted(
+        &self,
+        model: &SchedulerModel,
+        failed: &[HostIndex],
+        is_sequence: bool,
+    ) -> Option<CountedRecovery<'_>> {
+        match model {
+            SchedulerModel::Proxmox(manager) => Some(manager.counted(&self.layout, failed)),
+            SchedulerModel::Pacemaker(settings) => {
+                Some(self.cib.as_ref()?.counted(&self.layout, failed, *settings, is_sequence))
+            }
+            _ => None,
+        }
     }
 
     /// Determines whether a possible failure depends on the start order, or is certain.

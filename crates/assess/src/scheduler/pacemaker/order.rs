@@ -129,7 +129,7 @@ impl Transition<'_> {
             if self.restarts_anywhere(resource) {
                 let host = self.best_fitting_node(self.cib.demand(resource, true), None, &[]);
                 self.restart(resource, host)?;
-            } else if self.keep_unconstrained(&[resource]).is_none() {
+            } else if resources.len() == 1 || self.keep_unconstrained(&[resource]).is_none() {
                 self.assign(resource, 0)?;
             }
         }

@@ -5,6 +5,8 @@
 //! Invariant: loads only grow during a recovery, and a recovered guest counts with its configured
 //! size.
 
+use headroom_model::base::sorting::sort_by_key;
+
 use crate::scheduler::simulator::{Guest, Node};
 use crate::scheduler::topsis::{Alternative, Ranking};
 
@@ -35,23 +37,23 @@ impl Usage {
     }
 }
 
-/// The amount that one guest adds to a key of [`Loads::Guests`].
-const GUEST_INCREMENT: u64 = 1 << 32;
-
 /// The loads of the online nodes during a recovery.
 pub(super) enum Loads {
-    /// Keys that order the nodes by their number of guests, and then by name.
-    Guests(Vec<u64>),
+    /// The number of guests and the name's rank of each node. No node has fewer than `fewest` guests, and
+    /// `waiting` has the positions of those that had so many, the last name first. `by_name` has all positions.
+    Guests { nodes: Vec<(u32, u32)>, fewest: u32, waiting: Vec<usize>, by_name: Vec<usize> },
     /// The CPU and memory shares, for ranking by TOPSIS.
     Shares(Ranking),
 }
 
 impl Loads {
     pub(super) fn by_guests<'a>(nodes: impl Iterator<Item = (&'a Node, Usage)>) -> Loads {
-        let keys = nodes.map(|(node, usage)| {
-            u64::from(usage.guests) * GUEST_INCREMENT + u64::from(node.name_rank)
-        });
-        Loads::Guests(keys.collect())
+        let nodes = Vec::from_iter(nodes.map(|(node, usage)| (usage.guests, node.name_rank)));
+        let mut by_name = Vec::from_iter(0..nodes.len());
+        if !nodes.is_sorted_by_key(|(_, rank)| *rank) {
+            sort_by_key(&mut by_name, |position| nodes[*position].1);
+        }
+        Loads::Guests { nodes, fewest: 0, waiting: Vec::new(), by_name }
     }
 
     pub(super) fn by_shares<'a>(nodes: impl Iterator<Item = (&'a Node, Usage)>) -> Loads {
@@ -69,9 +71,25 @@ impl Loads {
         candidates: impl Iterator<Item = usize> + Clone,
     ) -> Option<usize> {
         match self {
-            Loads::Guests(keys) => candidates
-                .min_by_key(|index| keys[*index])
-                .inspect(|index| keys[*index] += GUEST_INCREMENT),
+            Loads::Guests { nodes, fewest, waiting, by_name } => {
+                let chosen = if candidates.size_hint().0 < nodes.len() {
+                    candidates.min_by_key(|position| nodes[*position])?
+                } else {
+                    loop {
+                        match waiting.pop() {
+                            Some(position) if nodes[position].0 == *fewest => break position,
+                            Some(_) => {}
+                            None => {
+                                *fewest = nodes.iter().map(|(guests, _)| *guests).min()?;
+                                let tied = by_name.iter().rev();
+                                waiting.extend(tied.filter(|node| nodes[**node].0 == *fewest));
+                            }
+                        }
+                    }
+                };
+                nodes[chosen].0 += 1;
+                Some(chosen)
+            }
             Loads::Shares(nodes) => {
                 let size = [guest.vcpus.into(), guest.configured as f64];
                 nodes.assign(size, candidates)

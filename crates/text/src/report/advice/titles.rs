@@ -119,7 +119,7 @@ pub(super) fn fix_phrase(fix: &Fix) -> String {
             Some(AccessKind::Device) => "remove devices",
             _ => "put VMs on shared storage",
         },
-        Fix::ShareDisks(_) | Fix::ShareAccess(_) => "free VMs from their hosts",
+        Fix::ShareDisks(_) | Fix::ShareAccess(_) => "let other hosts run VMs that are tied to one",
         Fix::HardenRules(_) => "make soft rules mandatory",
         Fix::ReplaceTwoNode => "add a quorum device",
         Fix::AddMonitors(_) => "add Ceph monitors",

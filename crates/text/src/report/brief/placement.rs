@@ -100,7 +100,7 @@ impl PlacementBrief {
             && overview.placement().is_ok()
             && !overview.status_after_moves().recovers()
         {
-            sentences.push("No placement fixes this cluster by itself.".to_owned());
+            sentences.push("Moving VMs alone does not change the status.".to_owned());
         }
         if is_short {
             sentences.append(&mut hosts);
@@ -179,7 +179,7 @@ fn move_sentence(moves: &[ProposedMove], is_in_fix: bool, advice: AdviceName) ->
 /// The moves for a cluster whose license or policy rules out the setting of its fix.
 fn instead_of_fix(overview: Overview, moves: &[ProposedMove], advice: AdviceName) -> String {
     // The web app shows the fix in another card.
-    let fix = if advice == AdviceName::Option { "this fix" } else { "the free fix" };
+    let fix = if advice == AdviceName::Option { "this fix" } else { "the suggested fix" };
     match named_moves(moves).filter(|_| balancer_instruction(overview.plan()).is_none()) {
         _ if moves.is_empty() => format!("Instead of {fix}, you can run the VMs as shown."),
         Some(named) => format!("Instead of {fix}, you can move {named}."),
