@@ -53,8 +53,8 @@ fn a_choice_replaces_only_its_own_column() {
     let names = Vec::from_iter(fields(OFFLINE_HOST).into_iter().map(|(name, _)| name));
     let mut expected = plan(OFFLINE_HOST, "").hosts;
     assert_eq!(expected[2].state, HostState::Offline);
-    for (host, room) in expected.iter_mut().zip(["A", "B", "B"]) {
-        host.fault_domain = Some(room.to_owned());
+    for (host, wing) in expected.iter_mut().zip(["A", "B", "B"]) {
+        host.fault_domain = Some(wing.to_owned());
     }
     let stored = stored_form(OFFLINE_HOST).replace("-4=-", "-4=fault-domain");
     for form in [&format!("{}=fault-domain", names[5]), &stored] {

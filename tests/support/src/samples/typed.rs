@@ -4,7 +4,7 @@
 pub const LISTS: &str = include_str!("typed_lists.txt");
 
 /// The third host is offline, and “Room” is not understood.
-pub const OFFLINE_HOST: &str = "Host,RAM (GB),Cores,State,Room\nn1,96,20,Connected,A\nn2,96,20,Connected,B\n\
+pub const OFFLINE_HOST: &str = "Host,RAM (GB),Cores,State,Wing\nn1,96,20,Connected,A\nn2,96,20,Connected,B\n\
     n3,96,20,Disconnected,B\n\nVM,Qty,RAM (GB),vCPU\nweb,15,8,2\n";
 
 /// Hosts and VMs under one header.
