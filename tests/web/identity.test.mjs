@@ -104,7 +104,7 @@ test('a paste or a rename changes the rows that a search shows, and VMs follow t
   const changed = (await saved(page, /9216/)).vms.filter((vm) => vm.memoryMib !== 4096);
   assert.deepEqual(changed.map((vm) => [vm.name, vm.memoryMib]), [['shop6', 7168], ['shop9', 9216]]);
   await paste(page.locator('#vm-14-vms---memoryMib'), '1\n2\n');
-  await page.getByText('the search shows 1 row from this cell on').waitFor();
+  await page.getByText('the search shows 1 row for them').waitFor();
 
   await page.locator('#find-vms').fill('shop1');
   await page.locator('#vm-11-vms---name').selectText();
@@ -254,7 +254,7 @@ test('Sizing changes neither the target of a cluster nor the views of the exampl
   await section(page, 'Sizing');
   await page.getByLabel('Must survive').selectOption('2');
   assert.equal((await saved(page, /shop1.*failures=2|failures=2.*shop1/)).policy?.tolerate, undefined);
-  await page.getByRole('heading', { name: /^Today's cluster (lacks|loses|cannot)/ }).waitFor();
+  await page.locator('main').getByText("Today's cluster loses quorum if 2 hosts fail").first().waitFor();
   await section(page, 'Overview');
   await verdictOf(page).getByText('Safe', { exact: true }).waitFor();
   assert.deepEqual(problems, []);

@@ -36,12 +36,12 @@ test('the samples of every importer are saved as the CLI reads them', async (t) 
 test('one changed column leaves the others alone, also in an update', async (t) => {
   const [page, served] = await start(t);
   const [text] = samples.described;
-  const withRacks = (table) => table.replace('Room', 'Rack');
+  const withRacks = (table) => table.replace('Wing', 'Rack');
   await restart(page, served);
   await drop(page, [text]);
   const dialog = page.getByRole('dialog');
   for (const name of ['Options', 'Mapping']) await dialog.locator('summary', { hasText: name }).first().click();
-  await dialog.getByLabel(/^Room/).selectOption('Fault domain');
+  await dialog.getByLabel(/^Wing/).selectOption('Fault domain');
   const saved = await confirm(page);
   assert.deepEqual(links(saved), links([withRacks(text)]));
   assert.match(await page.evaluate(() => localStorage.getItem('headroom.columns.v1')), /^column-\w+-4=fault-domain&$/);

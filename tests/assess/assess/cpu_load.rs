@@ -93,3 +93,14 @@ fn advice_and_sizing_provide_for_the_load() {
     let design = sizing.options[0].design.as_ref().unwrap();
     assert_eq!((design.hosts(), design.bare_minimum), (6, Some(5)));
 }
+
+#[test]
+fn the_bare_minimum_leaves_new_storage_its_cores() {
+    let mut request = Request::default();
+    request.hosts.push(HostModel { memory: Memory::from_gib(1024), cores: 16 });
+    request.platforms.push(PlatformId::Proxmox);
+    request.storage = Some(headroom_model::model::StorageKind::Ceph);
+    let sizing = size(&[plan_with_load(144, 4, false)], &request, Effort::QUICK).unwrap();
+    // Ceph takes 6 of 16 cores, so 144 GHz need six hosts of 25 GHz, and one spare.
+    assert_eq!(sizing.options[0].design.as_ref().unwrap().bare_minimum, Some(7));
+}

@@ -20,6 +20,7 @@ use super::breakdown::{Line, breakdown};
 use super::errors::no_vms;
 use super::limit::{Limit, Resource, demand};
 use super::needs::{Constraint, Need};
+use super::onto::decisive_reserved_cores;
 use super::prices::{cost, licensed_cores};
 use super::request::Request;
 use super::san::San;
@@ -186,10 +187,8 @@ impl Design {
         sort_by_key(&mut results, |result| Reverse(result.hosts()));
         let hosts = verdicts.iter().map(|cluster| cluster.plan().host_count()).sum();
         let is_undecided = confirmed_hosts(&results).is_none();
-        let bare = confirmed_hosts(&results).and_then(|_| {
-            let (plan, goal) = template.without_margins(workload, request);
-            size_clusters(&plan, &goal, effort).ok()
-        });
+        let bare = confirmed_hosts(&results)
+            .and_then(|_| size_without_margins(&template, workload, request, effort));
         let bare_minimum = bare.as_deref().and_then(confirmed_hosts).map(|bare| bare.min(hosts));
         let is_placed =
             |size: &ClusterSize| size.trial.checked.assessment().basis != Basis::Planned;
@@ -241,6 +240,27 @@ impl Design {
             assessments: verdicts.into_iter().map(|cluster| cluster.assessment).collect(),
         })
     }
+}
+
+/// The smallest clusters without margins. As on given hosts, new storage services keep their cores
+/// if the measured load does not fit beside them.
+fn size_without_margins(
+    template: &Template,
+    workload: &Workload,
+    request: &Request,
+    effort: Effort,
+) -> Option<Vec<ClusterSize>> {
+    let (mut plan, goal) = template.without_margins(workload, request);
+    let clusters = size_clusters(&plan, &goal, effort).ok()?;
+    let reserved_cores = clusters.iter().find_map(|size| {
+        let checked = &size.trial.checked;
+        decisive_reserved_cores(checked.plan(), &checked.assessment().cluster, workload)
+    });
+    if reserved_cores.is_none() {
+        return Some(clusters);
+    }
+    plan.policy.reserved_cores = reserved_cores;
+    size_clusters(&plan, &goal, effort).ok()
 }
 
 /// The total number of hosts. `None` unless every cluster passed its trial.

@@ -3,7 +3,7 @@
 /// Forty ordinary lists. Each follows a line of the form `=== title: totals`.
 pub const LISTS: &str = include_str!("typed_lists.txt");
 
-/// The third host is offline, and “Room” is not understood.
+/// The third host is offline, and “Wing” is not understood.
 pub const OFFLINE_HOST: &str = "Host,RAM (GB),Cores,State,Wing\nn1,96,20,Connected,A\nn2,96,20,Connected,B\n\
     n3,96,20,Disconnected,B\n\nVM,Qty,RAM (GB),vCPU\nweb,15,8,2\n";
 

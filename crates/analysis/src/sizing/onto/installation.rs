@@ -202,7 +202,11 @@ fn follow_present_hosts(plan: &mut Plan, workload: &Workload) -> Vec<String> {
 
 /// The cores that new storage on the hosts needs, if the measured load does not fit beside them.
 /// A load that was measured with such storage already includes its work.
-fn decisive_reserved_cores(plan: &Plan, cluster: &Cluster, workload: &Workload) -> Option<u32> {
+pub(in crate::sizing) fn decisive_reserved_cores(
+    plan: &Plan,
+    cluster: &Cluster,
+    workload: &Workload,
+) -> Option<u32> {
     let is_new = plan.storage_kind().is_on_hosts() && !workload.sources().any(stores_on_hosts);
     let mut reserved = plan.clone();
     reserved.policy.reserved_cores = Some(assumed_reserved_cores(plan).filter(|_| is_new)?);

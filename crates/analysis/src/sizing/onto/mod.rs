@@ -15,6 +15,7 @@ mod running;
 mod space;
 
 pub use conversion::Conversion;
+pub(super) use installation::decisive_reserved_cores;
 pub use installation::storage_name;
 pub use margins::{Margin, assumed_reserved_cores, exceeded_margins};
 pub use space::SpacePurchase;
