@@ -18,12 +18,12 @@ test('the calculator states its basis and takes the input that it asks for', asy
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash });
   const evidence = page.locator('.migration-evidence');
   await evidence.getByText('a few published measurements').waitFor();
-  await evidence.getByText('enter the network throughput').waitFor();
+  await evidence.getByText('Read the network throughput').waitFor();
   assert.equal(await page.getByLabel('Platform', { exact: true }).inputValue(), 'xenserver-9');
   await page.locator('.migration-assumptions').getByRole('button').first().click();
   await page.getByLabel('Network throughput').fill('600');
   await evidence.getByText('your own throughput').waitFor();
-  assert.doesNotMatch(await evidence.innerText(), /enter the network throughput/);
+  assert.doesNotMatch(await evidence.innerText(), /Read the network throughput/);
   assert.deepEqual(problems, []);
 });
 
