@@ -36,7 +36,7 @@ test('a link of every version opens on the overview and saves as its whole plan'
   const folder = join(repository, 'tests/links');
   const [core, served, context] = [await loadCore(), await servePage(t), await launchBrowser(t)];
   const names = (await readdir(folder)).filter((name) => name.endsWith('.txt'));
-  assert.deepEqual([...new Set(names.map((name) => name[1]))].sort(), ['1', '2', '3', '4', '5', '6', '7', '8', '9', 'A']);
+  assert.deepEqual([...new Set(names.map((name) => name[1]))].sort(), ['1', '2', '3', '4', '5', '6', '7', '8', '9', 'A', 'B']);
   for (const name of names) {
     const link = (await readFile(join(folder, name), 'utf8')).trim();
     const { page, problems } = await openPage(context, served, { hash: `#${link}` });
