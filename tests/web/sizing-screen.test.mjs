@@ -126,8 +126,8 @@ test('the keyboard reaches every input in reading order, and opens both folds', 
   while (stops.length < 10) stops.push(await press('Tab'));
   assert.deepEqual(stops.slice(0, 9), ['Remove', ...['onto', 'count', 'memory', 'cores', 'platforms'].map((name) => `sizing-${name}-1`), 'Name, drives and GPUs', 'sizing-hostprice-1', 'Open as a plan']);
   await press('Enter');
-  await page.getByText(/^Margins: Memory up to 85%/).waitFor();
-  assert.deepEqual((await columns(page)).map((column) => column.Target), ['1 host failure', '2 host failures']);
+  await page.getByText(/^Target: 2 host failures\. Margins: Memory up to 85%/).waitFor();
+  assert.deepEqual((await columns(page)).map((column) => /if .*/.exec(column.Memory)[0]), ['if 2 hosts fail', 'if 2 hosts fail']);
   assert.match(await page.locator('.sizing-line .state').innerText(), /9% growth/);
   assert.deepEqual(problems, []);
 });
