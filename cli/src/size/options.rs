@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use clap::builder::PossibleValuesParser;
 use headroom_analysis::sizing::{Grouping, HostDetails, HostModel, Request, Totals};
-use headroom_model::model::{PlatformId, Protection};
+use headroom_model::model::{PlatformId, Protection, StorageKind};
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::{
     CpuRatio, DiskSpace, Megahertz, Memory, Money, Percent, Plausible, parse_count,
@@ -145,6 +145,18 @@ impl Options {
             ("--core-price", !self.core_price.is_empty() && !shows_costs),
         ];
         options.into_iter().find_map(|(name, is_given)| is_given.then_some(name))
+    }
+
+    /// The first option for storage on the hosts that `--storage external` leaves without effect.
+    pub fn only_for_host_storage(&self) -> Option<&'static str> {
+        let is_external = self.storage.as_deref() == Some(StorageKind::External.word().key);
+        let drives = (!self.drives.is_empty()).then_some("--drives");
+        drives.or(self.protection.as_ref().map(|_| "--protection")).filter(|_| is_external)
+    }
+
+    /// Whether `--separate` is given.
+    pub fn keeps_separate(&self) -> bool {
+        self.separate
     }
 
     /// Builds the sizing request. Fails if a repeated option is ambiguous.

@@ -303,3 +303,34 @@ fn an_unknown_reach_is_a_condition_and_another_platform_needs_all_the_space() {
     let output = size(&[save("Old", &["--platform", "proxmox-ve"])], "--onto", &[&new]);
     assert_has(&output.stdout, &["Not safe:", "3.76 TB short"]);
 }
+
+#[test]
+fn an_option_that_given_hosts_cannot_follow_is_refused_by_name() {
+    let files = inventory("refused");
+    for (options, name) in [
+        ("--onto 4,256GiB,32 --separate", "--separate"),
+        ("--cluster A --onto B --separate", "--separate"),
+        ("--onto same --onto 4,256GiB,32 --separate", "--separate"),
+        ("--cluster A --onto same --storage external --drives 4,2TB", "--drives"),
+        ("--cluster A --onto B --storage external --protection two-copies", "--protection"),
+    ] {
+        let output = size(&files, options, &[]);
+        assert_eq!((output.status, &*output.stdout), (2, ""), "{options}");
+        assert!(output.stderr.starts_with(&format!("error: {name} ")), "{output:?}");
+    }
+    assert_eq!(size(&files, "--onto same --separate --require 1", &[]).status, 1);
+}
+
+#[test]
+fn a_request_for_separate_clusters_is_never_merged() {
+    use headroom_analysis::sizing::{Grouping, Request, Target, size_onto};
+
+    let plans = ["East", "West"].map(|name| headroom_model::model::Plan {
+        name: name.to_owned(),
+        ..crate::support::plan()
+    });
+    let mut request = Request::default();
+    assert!(size_onto(&plans[..1], Target::Cluster(&plans[1]), &request).is_ok());
+    request.grouping = Some(Grouping::Separate);
+    assert!(size_onto(&plans[..1], Target::Cluster(&plans[1]), &request).is_err());
+}

@@ -15,7 +15,7 @@ use crate::size::Arguments;
 use crate::wildcards;
 
 /// The value of `--onto` that selects the hosts of the input.
-const SAME: &str = "same";
+pub const SAME: &str = "same";
 
 /// The opened plans, with the values of `--set`.
 pub struct Inputs {

@@ -17,7 +17,7 @@ use crate::assess::requirement::{Requirement, no_vms};
 use crate::output_files::{Content, Request};
 use crate::terminal::progress;
 use crate::{save, wildcards};
-use inputs::Inputs;
+use inputs::{Inputs, SAME};
 
 /// Removes the clock speed for the hosts that run VMs today, if it can be meant for other hosts.
 fn keep_present_clocks(requests: &mut [sizing::Request], inputs: &Inputs) {
@@ -135,6 +135,21 @@ fn check_options(arguments: &Arguments) -> Result<(), Message> {
     if let Some(option) = arguments.options.only_for_new_hosts(shows_costs) {
         return Err(Message::error(format!(
             "{option} is for hosts to buy, and --onto for given hosts. Remove one of them."
+        )));
+    }
+    if let Some(option) = arguments.options.only_for_host_storage() {
+        return Err(Message::error(format!(
+            "{option} is for storage on the hosts, and --storage external for a SAN or NAS. Remove \
+             one of them."
+        )));
+    }
+    if arguments.options.keeps_separate()
+        && let Some(onto) = arguments.onto.iter().find(|onto| onto.as_os_str() != SAME)
+    {
+        return Err(Message::error(format!(
+            "--separate needs hosts for each cluster, but --onto {} puts all VMs into one cluster. \
+             Remove --separate. To check one cluster at a time, also add --cluster NAME.",
+            onto.display()
         )));
     }
     let Some(path) = &arguments.save else { return Ok(()) };

@@ -32,8 +32,8 @@ use headroom_solver::packing::budget;
 use headroom_solver::validate;
 
 use super::caveats::unchecked;
-use super::errors::no_vms;
-use super::request::{HostModel, Request};
+use super::errors::{invalid, no_vms};
+use super::request::{Grouping, HostModel, Request};
 use super::san::{needed_usable, set_usable, whole_gigabytes};
 use super::separate::{SourceCluster, add_new, by_option, merge_note, separate_requests};
 use super::workload::{self, Demand, Workload};
@@ -239,6 +239,12 @@ fn onto_own_hosts(clusters: &[(&Plan, Request)]) -> Result<Onto, Problem> {
 
 fn onto_one_cluster(plans: &[Plan], target: Target, request: &Request) -> Result<Onto, Problem> {
     let inputs = Inputs::new(plans, target, request)?;
+    if request.grouping == Some(Grouping::Separate) && inputs.sources.len() > 1 {
+        return Err(invalid(
+            "The clusters cannot stay separate, because the given hosts form one cluster.",
+            "Select one cluster, or merge them.",
+        ));
+    }
     let mut workload = workload::extract_onto(&inputs.sources, request, &inputs.hosts)?;
     workload.lacks_shared_storage &= inputs.owners[0].storage_kind() != StorageKind::External;
     if request.cpu_peak.is_some() && inputs.has_arrivals && inputs.occupied_owners() > 0 {
