@@ -12,6 +12,7 @@ mod choices;
 mod clusters;
 mod conversion;
 mod cpu_peak;
+mod disproved;
 mod doubts;
 mod downtime;
 mod estimate;

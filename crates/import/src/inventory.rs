@@ -114,6 +114,8 @@ pub(crate) struct VmRecord {
     /// Set if the VM is paused, in an unknown state, or a platform agent.
     pub(crate) special_state: Option<SpecialState>,
     pub(crate) has_vcpus: bool,
+    /// Whether the input shows that every host in service reaches the VM's disks.
+    pub(crate) has_shared_disks: bool,
     /// The id or name of the VM's flavor; empty if the row specifies the size directly.
     pub(crate) flavor_names: Vec<String>,
     /// Whether HA manages the VM; `None` if not specified.
@@ -245,6 +247,8 @@ pub(crate) struct Inventory {
     pub(crate) mappings: Vec<TableColumns>,
     /// The names of the passthrough devices for which a table of VMs has a column.
     pub(crate) device_columns: Vec<&'static str>,
+    /// The findings that the input would report if they applied, each as its check and a phrase of its text.
+    pub(crate) rechecked: Vec<(headroom_model::model::CheckKind, String)>,
     /// Whether the tables give the number of GPUs of hosts and VMs.
     pub(crate) counts_gpus: bool,
     /// The columns that have become labels.
@@ -397,6 +401,7 @@ impl From<VmGroup> for VmRecord {
             role: VmRole::Vm,
             special_state: None,
             has_vcpus: true,
+            has_shared_disks: false,
             flavor_names: Vec::new(),
             ha_state: None,
             is_protected: None,

@@ -109,6 +109,7 @@ const TRANSFORMS: &[Transform] = &[
     |inventory, _| inventory.name_clusters_by_location(),
     |inventory, _| inventory.resolve_clusters(),
     |inventory, _| inventory.inherit_restart_settings(),
+    |inventory, input| inventory.record_searched_columns(input.tables),
 ];
 
 type Search = fn(&Inventory, &PipelineInput<'_, '_>) -> Vec<Inquiry>;

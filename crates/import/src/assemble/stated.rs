@@ -113,6 +113,9 @@ pub(super) fn describe(
         && clusters.iter().any(|cluster| cluster.is_named_after(&inventory.file_names));
     stated.is_incomplete = options.keeps_present;
     stated.devices = inventory.device_columns.iter().map(|name| (*name).to_owned()).collect();
+    stated.rechecked.extend(inventory.rechecked.iter().cloned());
+    stated.shared_vms =
+        vms().filter(|vm| vm.has_shared_disks).map(|record| record.vm.name.clone()).collect();
     stated.assumed_cores = hosts()
         .filter(|host| host.cores_assumed)
         .map(|record| short_name(&record.host.name))

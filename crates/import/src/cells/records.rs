@@ -276,6 +276,7 @@ pub(crate) fn parse_vm(entry: &Entry<'_>, problems: &mut Problems) -> Result<VmR
         role: vm_role(entry),
         special_state: if is_agent { Some(SpecialState::Agent) } else { special_state },
         has_vcpus: vcpus.is_some(),
+        has_shared_disks: false,
         flavor_names: size_names,
         ha_state: entry.text(Column::HaState).map(states::is_ha_managed),
         is_protected,

@@ -3,6 +3,7 @@
 pub(crate) mod free_text;
 pub(crate) mod leftover_tables;
 pub(crate) mod missing;
+mod rechecked;
 pub(crate) mod row_states;
 mod shared_columns;
 pub(crate) mod storage_reach;

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use headroom_model::base::code;
-use headroom_model::model::AccessKind;
+use headroom_model::model::{AccessKind, CheckKind};
 
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::facts::LOCAL_DISKS;
@@ -20,6 +20,9 @@ use crate::layout::split::Table;
 use crate::readings::{Inquiry, Subject};
 use crate::report::list_names;
 use crate::values::{self, states};
+
+const ALL_LOCAL: &str = "All VM storage is local, so a VM can restart only on a host with a replica \
+                         of its disks. Capacity is calculated as if VMs could restart on any host.";
 
 /// A summary of the storage tables, which shows whether storage is local or shared.
 #[derive(Default)]
@@ -154,15 +157,12 @@ impl Inventory {
             any_is_bound = true;
             record.bind_to_host(&LOCAL_DISKS, AccessKind::Datastore, &record.datastore.clone());
         }
+        if access.any_is_shared {
+            self.rechecked.push((CheckKind::Storage, ALL_LOCAL.to_owned()));
+        }
         let all_are_local = access.all_local() && !self.vms.is_empty() && self.hosts.len() > 1;
         if !any_is_bound && all_are_local {
-            self.problems.warn_input(
-                code::LOCAL_STORAGE,
-                "All VM storage is local, so a VM can restart only on a host with a replica of \
-                 its disks. Capacity is calculated as if VMs could restart on any host."
-                    .to_owned(),
-                LOCAL_DISKS.action,
-            );
+            self.problems.warn_input(code::LOCAL_STORAGE, ALL_LOCAL.to_owned(), LOCAL_DISKS.action);
         }
     }
 }

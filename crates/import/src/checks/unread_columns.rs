@@ -281,6 +281,13 @@ pub(crate) fn flag(
         {
             continue;
         }
+        // Its note names no column, so an update recognizes it by its text.
+        let has_cells =
+            |index: &usize| table.rows.iter().any(|row| !row.cell(*index).trim().is_empty());
+        if let Some((check, _)) = warning.issue.note.filter(|_| indexes.iter().any(has_cells)) {
+            let (singular, plural) = warning.issue.text;
+            inventory.rechecked.extend([singular, plural].map(|text| (check, text.to_owned())));
+        }
         let is_described = |cell: &str| {
             described_rules.contains(cell)
                 || cell.split(',').all(|name| described_rules.contains(name.trim()))

@@ -27,6 +27,14 @@ use crate::readings::{ColumnPlace, Inquiry, Subject, see_row};
 use crate::report::list_names;
 use crate::values;
 
+/// The words that tie a VM to a host that the same note names.
+const PINNING_WORDS: &str = "\
+    only must pinned bound never same license licence dongle usb nur gebunden muss fest nie uniquement solo \
+    siempre jamais toujours lokal local";
+
+/// Precedes the name of a column whose cells name hosts or VMs.
+pub(super) const MAY_HAVE_RULES: &str = "may contain placement rules:";
+
 impl Inventory {
     /// Asks about ignored columns of generic VM tables in which every value names hosts or other
     /// VMs.
@@ -58,8 +66,7 @@ impl Inventory {
             inquiries.extend(indexes.map(|index| {
                 let place = ColumnPlace::new(String::new(), &table.header, index);
                 let cause = format!(
-                    "{}These ignored columns name hosts or other VMs and may contain placement \
-                     rules: {}. {}",
+                    "{}These ignored columns name hosts or other VMs and {MAY_HAVE_RULES} {}. {}",
                     table.message_prefix(),
                     excerpt(&place.name),
                     place.see_cell(table.first_value(index))
@@ -75,9 +82,6 @@ impl Inventory {
     /// Asks about notes that restrict a VM's placement, such as “runs only on hv2” or “dongle in
     /// hv2”.
     pub(crate) fn placement_notes(&self, tables: &[Table<'_>]) -> Vec<Inquiry> {
-        const PINNING_WORDS: &str = "\
-            only must pinned bound never same license licence dongle usb nur gebunden muss fest nie uniquement solo \
-            siempre jamais toujours lokal local";
         const AFFINITY_WORDS: &str = "\
             apart separate separated separately together never beside getrennt zusammen trennen auseinander nie \
             separe separes ensemble jamais junto juntos separado separados nunca";
@@ -186,6 +190,14 @@ impl Inventory {
         };
         rule_tables.chain(sheets).filter(|_| !vms.is_empty()).map(describe).collect()
     }
+}
+
+/// Whether a note restricts a VM if it also names a host.
+pub(super) fn has_pinning_word(cell: &str) -> bool {
+    cell.contains(' ')
+        && folded(cell)
+            .split(|c: char| !c.is_alphanumeric())
+            .any(|word| is_one_of(word, PINNING_WORDS))
 }
 
 fn about_rules(name: String, subject: Subject, cause: String, correction: &'static str) -> Inquiry {

@@ -2,6 +2,8 @@
 //!
 //! The rows are converted to records, so that the code for the collector's output applies to them too.
 
+use std::collections::BTreeSet;
+
 use headroom_model::model::{CheckKind, NoteResult, PlatformId};
 use serde_json::Value;
 
@@ -10,6 +12,8 @@ use super::collected::{CollectedCluster, proxmox, proxmox_storage};
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::formats::proxmox::{GROUPS, GUESTS, MANAGED, NODES, RULES, STORAGE};
 use crate::inventory::{Inventory, VmRole};
+
+const UNKNOWN_DEVICE: &str = "The export does not show whether there is a quorum device.";
 
 pub(super) fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     for guests in tables.iter().filter(|table| table.format == GUESTS) {
@@ -59,6 +63,7 @@ fn complete(inventory: &mut Inventory, guests: &MappedTable<'_>, tables: &[&Mapp
         indices.push(cluster.add_vm(&id, &host, vm));
     }
     proxmox::flag_ha_states(&mut cluster, &records(&[guests], GUESTS));
+    let mut unlimited = BTreeSet::new();
     if !cluster.plan.hosts.is_empty() {
         for rule in
             records(tables, RULES).iter().filter(|rule| rule.text("type") == "node-affinity")
@@ -66,9 +71,14 @@ fn complete(inventory: &mut Inventory, guests: &MappedTable<'_>, tables: &[&Mapp
             proxmox::add_rule(&mut cluster, rule);
         }
         proxmox::apply_groups(&mut cluster, &managed, &records(tables, GROUPS));
-        proxmox_storage::infer(&mut cluster, &records(tables, STORAGE));
+        let storages = records(tables, STORAGE);
+        unlimited = proxmox_storage::infer(&mut cluster, &storages);
+        if !storages.is_empty() {
+            inventory.rechecked.extend(proxmox_storage::INFERRED.map(|finding| finding.phrase()));
+        }
     }
     for (record, index) in guest_records.iter_mut().zip(indices) {
+        record.has_shared_disks = index.is_some_and(|index| unlimited.contains(&index));
         if let Some(vm) = index.map(|index| &cluster.plan.vms[index]) {
             record.vm.power = vm.power;
             if !cluster.plan.hosts.is_empty() {
@@ -84,9 +94,10 @@ fn complete(inventory: &mut Inventory, guests: &MappedTable<'_>, tables: &[&Mapp
         cluster.note(
             CheckKind::Quorum,
             NoteResult::NotExported,
-            "The export does not show whether there is a quorum device. Collect the cluster with \
-             proxmox-ve.sh.",
+            &format!("{UNKNOWN_DEVICE} Collect the cluster with proxmox-ve.sh."),
         );
+    } else if cluster.plan.hosts.len() > 2 {
+        inventory.rechecked.push((CheckKind::Quorum, UNKNOWN_DEVICE.to_owned()));
     }
     cluster.report();
     let Some(origin) = inventory.origins_of(guests).into_iter().next() else {

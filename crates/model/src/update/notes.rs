@@ -7,7 +7,7 @@ use super::changes::name_list;
 use super::stated::Stated;
 use super::totals::VmSource;
 use crate::base::{Interner, code};
-use crate::model::{CheckKind, ImportNote, NoteResult, Plan, PlanPart};
+use crate::model::{CheckKind, ImportNote, NoteResult, Plan, PlanPart, VmGroup};
 
 /// Updates the notes, and returns the findings of the input that stay resolved.
 pub(super) fn update(
@@ -41,7 +41,9 @@ pub(super) fn update(
     }
     let notes = &mut plan.import_notes;
     notes.retain(|old| {
-        !old.is_about_host_usage() && still_holds(old, &incoming, &closed_gaps, stated)
+        !old.is_about_host_usage()
+            && !is_disproved(old, &plan.vms, stated)
+            && still_holds(old, &incoming, &closed_gaps, stated)
     });
     notes.extend(incoming);
     if has_vms && !notes.iter().any(ImportNote::reports_missing_vms) {
@@ -181,6 +183,23 @@ fn adds_place(old: &ImportNote, new: &ImportNote) -> bool {
 /// Whether `new` has some of the names in `old`, but not all, and no others.
 fn has_shrunk(old: &[String], new: &[String]) -> bool {
     (1..old.len()).contains(&new.len()) && new.iter().all(|name| old.contains(name))
+}
+
+/// Whether the input has repeated the test behind an open finding, although it cannot decide the whole
+/// check. If the finding still applies, the input has it too.
+fn is_disproved(note: &ImportNote, vms: &[VmGroup], stated: &Stated) -> bool {
+    if note.result == NoteResult::Read || !stated.has_vms || stated.is_incomplete {
+        return false;
+    }
+    let text = note.text.as_deref().unwrap_or_default();
+    let is_released = |name: &String| {
+        stated.shared_vms.contains(name)
+            && vms.iter().any(|vm| vm.name == *name && vm.storage_hosts.is_empty())
+    };
+    // Other notes with this code are about ISO images, and do not fail the check.
+    let is_about_disks = note.is_about_local_storage() && note.result == NoteResult::Failed;
+    stated.rechecked.iter().any(|(check, phrase)| *check == note.check && text.contains(phrase))
+        || is_about_disks && !note.vms.is_empty() && note.vms.iter().all(is_released)
 }
 
 /// Whether the input has all the data that the note is about.

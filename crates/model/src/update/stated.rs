@@ -40,6 +40,11 @@ pub struct Stated {
     pub fields: BTreeSet<String>,
     /// The checks for which it has all the data that earlier findings could be about.
     pub checks: BTreeSet<CheckKind>,
+    /// The findings that it would report again if they still applied, each as its check and a phrase of
+    /// its text. A stored note has no other trace of the column or the test that it came from.
+    pub rechecked: BTreeSet<(CheckKind, String)>,
+    /// The VMs whose disks every host in service reaches.
+    pub shared_vms: BTreeSet<String>,
     /// The names of the passthrough devices for which its tables have a column.
     pub devices: BTreeSet<String>,
     /// The hosts whose cores are assumed.

@@ -71,6 +71,8 @@ fn update_vm(vm: &mut VmGroup, input: &VmGroup, fields: &Fields<VmGroup>, stated
     devices::update(vm, input, stated);
     if vm.limited_by.objects().count() > 0 || vm.is_bound_by_access() {
         update_access(vm, stated);
+    } else if stated.shared_vms.contains(&input.name) {
+        vm.storage_hosts.clear();
     }
     update_host(vm, input, stated);
     update_memory(vm, input, stated);

@@ -48,6 +48,11 @@ impl Finding {
         Finding { subject: Some(PlanPart::Hosts), ..self }
     }
 
+    /// The check, and the words before the names, by which an update recognizes the note.
+    pub(crate) fn phrase(self) -> (CheckKind, String) {
+        (self.check, self.text.split("{}").next().unwrap_or(self.text).to_owned())
+    }
+
     /// A finding that does not affect the result of the check.
     pub(crate) const fn informational(check: CheckKind, text: &'static str) -> Finding {
         Finding { check, result: NoteResult::Read, text, subject: None }

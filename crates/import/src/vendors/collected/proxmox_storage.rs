@@ -375,17 +375,22 @@ fn set_monitors(cluster: &mut CollectedCluster, monitors: &[Value]) {
     }
 }
 
+const UNEVEN: Finding = Finding::blocking(
+    CheckKind::Storage,
+    "Some nodes lack shared storage that these guests may use: {}. Collect the cluster with proxmox-ve.sh.",
+);
+const MAYBE_LOCAL: Finding = Finding::unconfirmed(
+    CheckKind::Storage,
+    "The export does not show whether these guests use local disks: {}. Collect the cluster with proxmox-ve.sh.",
+);
+
+/// The findings that [`infer`] reports whenever they apply.
+pub(crate) const INFERRED: [Finding; 2] = [UNEVEN, MAYBE_LOCAL];
+
 /// Estimates storage access from the storage rows of `/cluster/resources`, which does not list each
-/// guest's disks.
-pub(crate) fn infer(cluster: &mut CollectedCluster, resources: &[Value]) {
-    const UNEVEN: Finding = Finding::blocking(
-        CheckKind::Storage,
-        "Some nodes lack shared storage that these guests may use: {}. Collect the cluster with proxmox-ve.sh.",
-    );
-    const MAYBE_LOCAL: Finding = Finding::unconfirmed(
-        CheckKind::Storage,
-        "The export does not show whether these guests use local disks: {}. Collect the cluster with proxmox-ve.sh.",
-    );
+/// guest's disks. Returns the indexes of the guests whose disks every node in service reaches.
+pub(crate) fn infer(cluster: &mut CollectedCluster, resources: &[Value]) -> BTreeSet<usize> {
+    let mut unlimited = BTreeSet::new();
     let storages = read_storages(cluster, resources);
     cluster.free_space = free_space(&storages);
     let in_service = cluster.plan.hosts.iter().filter(|host| host.state == HostState::InService);
@@ -407,6 +412,7 @@ pub(crate) fn infer(cluster: &mut CollectedCluster, resources: &[Value]) {
             let nodes: Vec<String> =
                 shared.iter().flat_map(|storage| storage.nodes.iter().cloned()).collect();
             cluster.require_access(index, AccessKind::Datastore, "", &nodes);
+            unlimited.extend(shared.iter().all(is_everywhere).then_some(index));
             if !have_same_nodes {
                 cluster.flag_vm(UNEVEN, index);
             }
@@ -416,6 +422,7 @@ pub(crate) fn infer(cluster: &mut CollectedCluster, resources: &[Value]) {
             cluster.flag_vm(MAYBE_LOCAL, index);
         }
     }
+    unlimited
 }
 
 /// The free space of the shared storage for guest disks. Ceph reports it without copies.
