@@ -259,11 +259,21 @@ fn files_to_save(
         request.add(path, Content::Plans(plans));
     }
     if let Some(path) = &arguments.script {
-        let text = "Nothing was saved, because there are no steps from a known placement.";
-        let script = what_if_script_file(result).ok_or_else(|| Message::error(text))?;
+        let script = what_if_script_file(result).ok_or_else(|| missing_script(result))?;
         request.add(path, Content::Script(script));
     }
     Ok(request)
+}
+
+/// Explains why there is no script. An obstacle comes first, because a placement would not remove it.
+fn missing_script(result: &WhatIf) -> Message {
+    Message::error(if result.is_possible() {
+        "Nothing was saved, because a script needs the current host of each VM. Import or enter \
+         those hosts."
+            .to_owned()
+    } else {
+        format!("Nothing was saved. {}", report::what_if::headline(result))
+    })
 }
 
 fn build_outline(result: &WhatIf, arguments: &Arguments) -> Outline {

@@ -357,3 +357,20 @@ fn new_vms_on_chosen_hosts_are_not_called_evenly_spread() {
     assert!(screen.starts_with("Yes, if you put the new VMs on certain hosts"), "{screen}");
     assert!(screen.contains("This assumes that the present VMs are spread evenly."), "{screen}");
 }
+
+#[test]
+fn a_refused_script_has_the_reason_of_the_answer() {
+    let script = crate::support::write_file("refused-drain.ps1", "");
+    let drain = |vms: &str| {
+        let input = format!("Host,Cores,RAM (GB)\nn1,16,64\nn2,16,64\n\n{vms}");
+        run("what-if", &["-", "--drain", "n1", "--script", &script], &input)
+    };
+    let full = drain("VM,vCPU,RAM (GB),Host\na,2,40,n1\nb,2,40,n2\n");
+    let answer = full.stdout.split("\n\n").next().unwrap();
+    let answer = Vec::from_iter(answer.split_whitespace()).join(" ");
+    assert!(answer.starts_with("No, you cannot drain n1.") && answer.contains("short"), "{answer}");
+    assert!(full.stderr.contains(&format!("Nothing was saved. {answer}")), "{full:?}");
+    let unplaced = drain("VM,vCPU,RAM (GB)\na,2,8\nb,2,8\n");
+    assert!(unplaced.stderr.contains("needs the current host of each VM"), "{unplaced:?}");
+    assert_eq!([full.status, unplaced.status], [2, 2]);
+}
