@@ -318,3 +318,18 @@ fn the_printed_option_resolves_a_finding_that_needs_a_look_at_the_cluster() {
         [1, 0]
     );
 }
+
+#[test]
+fn the_output_states_that_notes_are_not_read_as_rules() {
+    let assess = |header: &str, cell: &str| {
+        let hosts = "Host,Cores,RAM (GB),Color\nn1,16,64,red\nn2,16,64,red\n";
+        let vms = format!("VM,vCPU,RAM (GB),Host,{header}\na,2,8,n1,{cell}\nb,2,8,n2,\n");
+        run_assess(&["-", "--require", "1"], &format!("{hosts}\n{vms}"))
+    };
+    let noted = assess("Comment", "do not migrate");
+    assert!(noted.stderr.contains("Notes are not read as rules"), "{noted:?}");
+    assert!(!assess("Color", "blue").stderr.contains("Notes are not read"));
+    for (header, cell) in [("Possible owners", "n1"), ("Bound to its host", "yes")] {
+        assert_eq!(assess(header, cell).status, 1, "{header}");
+    }
+}

@@ -13,6 +13,7 @@ pub(crate) use headroom_model::model::PlanPart;
 use headroom_model::model::{CheckKind, NoteResult};
 use headroom_model::units::excerpt;
 
+use crate::headers::column_header::ColumnHeader;
 use crate::report::list_names;
 
 /// The maximum number of problems stored across all clusters. Beyond it, problems of a repeated
@@ -377,6 +378,13 @@ impl Problems {
 }
 
 fn ignored_warning(headers: &[String]) -> Problem {
+    let action = if headers.iter().any(|header| ColumnHeader::new(header).names_notes()) {
+        "Notes are not read as rules, so the result assumes that none limits where a VM runs. If \
+         one does, add a column “Anti-affinity”, “Possible owners” or “Bound to its host”. If \
+         another column is needed, give it a standard header."
+    } else {
+        "If such a column is needed, give it a standard header such as “VM”, “Host” or “vCPUs”."
+    };
     Problem::warning(
         code::IGNORED_COLUMNS,
         Place::Text,
@@ -384,7 +392,7 @@ fn ignored_warning(headers: &[String]) -> Problem {
             "These columns are ignored: {}.",
             list_names(&Vec::from_iter(headers.iter().map(String::as_str)))
         ),
-        "If such a column is needed, give it a standard header such as “VM”, “Host” or “vCPUs”.",
+        action,
     )
 }
 

@@ -5,6 +5,13 @@ use crate::headers::columns::{Column, ColumnPatterns, HOST_COLUMNS};
 use crate::headers::header_row::{HeaderRow, RowKind};
 use crate::headers::vocabulary::MAINTENANCE;
 
+impl ColumnHeader {
+    /// Whether the column has free-text notes.
+    pub(crate) fn names_notes(&self) -> bool {
+        self.is_one_of(NOTE_KEYS)
+    }
+}
+
 impl HeaderRow {
     /// Maps the columns of a tool's export by their keys, along with any that the user added.
     /// Returns the (meaning, index) pairs and the ignored headers.
@@ -83,7 +90,7 @@ impl HeaderRow {
 
     /// The columns with notes on hosts.
     pub(crate) fn note_columns(&self) -> impl Iterator<Item = (Column, usize)> {
-        let indexes = self.indexes_where(|header| header.is_one_of(NOTE_KEYS)).into_iter();
+        let indexes = self.indexes_where(ColumnHeader::names_notes).into_iter();
         indexes.map(|index| (Column::Note, index))
     }
 }

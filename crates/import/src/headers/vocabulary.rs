@@ -158,7 +158,7 @@ pub(crate) const WORDS: &str = "
         mustrunonhosts;
     preferred: bevorzugtebesitzer bevorzugterhost proprietairespreferes hoteprefere propietariospreferidos
         hostpreferido proprietaripreferiti hostpreferito voorkeurseigenaren voorkeurshost preferredowners preferredhosts preferredhost;
-    bound: localstorage lokalerspeicher stockagelocal almacenamientolocal festanhostgebunden festgebunden hostgebunden anhostgebunden localdisk localdiskonly localdisksonly hostbound boundtohost pinned pinnedtohost;
+    bound: localstorage lokalerspeicher stockagelocal almacenamientolocal festanhostgebunden festgebunden hostgebunden anhostgebunden localdisk localdiskonly localdisksonly hostbound boundtohost boundtoitshost pinned pinnedtohost;
     type: type typ tipo kind art sorte soort rodzaj objekttyp objecttype assettype devicetype
         machinetype geratetyp;
     model: model modell modele modelo modello;
