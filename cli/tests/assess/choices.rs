@@ -109,3 +109,16 @@ fn the_advice_keeps_the_steps_until_the_hardware_arrives() {
     let cluster = ["--hosts", "4,256GiB,32", "--vms", "52,16GiB,2", "--advice"];
     assert!(run_assess(&cluster, "").stdout.contains("high restart priority"));
 }
+
+#[test]
+fn a_cluster_that_lacks_gpus_is_told_to_get_some() {
+    for (hosts, vms, advice) in [
+        ("3,256GiB,32", "2,16GiB,4,1", "Add GPUs to the hosts"),
+        ("4,256GiB,32,1", "1,16GiB,4,2", "Add GPUs to the hosts"),
+        ("2,256GiB,32,2", "4,16GiB,4,1", "with 2 GPU partitions"),
+    ] {
+        let arguments = ["--platform", "vsphere", "--hosts", hosts, "--vms", vms];
+        let screen = words(&run_assess(&arguments, "").stdout);
+        assert!(screen.contains(advice), "{screen}");
+    }
+}
