@@ -112,7 +112,8 @@ section hosts collect h name parent network summary.hardware summary.config.prod
     summary.quickStats.overallCpuUsage
 section vms collect m name datastore network summary.config.memorySizeMB summary.config.numCpu summary.config.template \
     summary.config.memoryReservation summary.config.cpuReservation summary.config.ftInfo summary.storage \
-    summary.config.vmPathName summary.quickStats.hostMemoryUsage runtime.host runtime.powerState runtime.dasVmProtection
+    summary.config.vmPathName summary.quickStats.hostMemoryUsage summary.quickStats.balloonedMemory \
+    summary.quickStats.swappedMemory runtime.host runtime.powerState runtime.dasVmProtection
 section datastores collect s name summary.freeSpace summary.type host
 section vmotion vmotion
 section tiering tiering

@@ -102,6 +102,7 @@
                 memoryReservationMB = $view.Summary.Config.MemoryReservation
                 cpuReservationMhz = $view.Summary.Config.CpuReservation
                 consumedMB = $view.Summary.QuickStats.HostMemoryUsage
+                balloonedMB = $view.Summary.QuickStats.BalloonedMemory; swappedMB = $view.Summary.QuickStats.SwappedMemory
                 disk = [long] ($vm.ProvisionedSpaceGB * 1GB); diskUsed = [long] ($vm.UsedSpaceGB * 1GB)
                 datastores = @(Get-Key $vm $vm.DatastoreIdList); networks = @($view.Network.Value)
                 imageDatastores = @(Get-Key $vm ($images | Where-Object { $_ -notin $disks }))

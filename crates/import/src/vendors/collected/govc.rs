@@ -291,6 +291,8 @@ fn convert_vm(record: &Value, priority: &str, devices: &[&str]) -> Value {
         "memoryReservationMB": record.number("summary.config.memoryReservation"),
         "cpuReservationMhz": record.number("summary.config.cpuReservation"),
         "consumedMB": record.number("summary.quickStats.hostMemoryUsage"),
+        "balloonedMB": record.number("summary.quickStats.balloonedMemory"),
+        "swappedMB": record.number("summary.quickStats.swappedMemory"),
         "disk": used.saturating_add(storage.number("uncommitted").unwrap_or(0)),
         "diskUsed": used,
         "networks": references(record, "network"),

@@ -220,8 +220,10 @@ fn read_vm(record: &Value, config: &Value) -> VmGroup {
     vm.ids = record.text("id").rsplit('/').take(1).map(str::to_owned).collect();
     vm.memory_reservation = memory("memoryReservationMB").min(memory("memoryMB"));
     vm.cpu_reservation = Megahertz::new(record.number("cpuReservationMhz").unwrap_or(0));
-    vm.memory_in_use =
-        Some(memory("consumedMB").min(memory("memoryMB"))).filter(|&used| used > Memory::ZERO);
+    // A VM that lacks memory would seem to need little without what its host has reclaimed.
+    let reclaimed = memory("balloonedMB").plus(memory("swappedMB"));
+    let consumed = Some(memory("consumedMB")).filter(|&used| used > Memory::ZERO);
+    vm.memory_in_use = consumed.map(|used| used.plus(reclaimed).min(memory("memoryMB")));
     vm.disk = record.disk_space("disk");
     // Capped at the disk size, and `None` if either value is unknown.
     vm.disk_used = record.disk_space("diskUsed").min(vm.disk);

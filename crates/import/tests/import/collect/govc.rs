@@ -266,3 +266,22 @@ fn each_device_of_a_host_is_reported() {
     let usb = r#""backing":{"deviceName":"path:1/3","hostname":"localhost"},"connected":true"#;
     assert_tied(&collect(&[usb]), "erp", &[]);
 }
+
+#[test]
+fn ballooned_and_swapped_memory_counts_as_in_use() {
+    let vcenter = MockTool::new("govc-balloon", "govc", GOVC, &fixture());
+    for (ballooned, swapped, in_use) in [(0, 0, 1_500), (1_000, 200, 2_700), (7_000, 0, 8_192)] {
+        let next = r#",{"name":"runtime.host""#;
+        let values = [
+            ("hostMemoryUsage", 1_500),
+            ("balloonedMemory", ballooned),
+            ("swappedMemory", swapped),
+        ];
+        let lines = values.map(|(name, mib)| {
+            format!(",{{\"name\":\"summary.quickStats.{name}\",\"val\":{mib}}}\n")
+        });
+        let edits = [(next, &*(lines.concat() + next))];
+        let plan = vcenter.collect_plan(&script("vsphere-govc.sh"), &edits);
+        assert_eq!(vm(&plan, "db").memory_in_use, Some(Memory::from_mib(in_use)));
+    }
+}

@@ -4,6 +4,7 @@
 $uid = '/VIServer=lab\S3CRET@vc1:443/'
 $names = @('A'; if ($case -eq 'two') { 'B' })
 $numbers = 1..(2 * $names.Count)
+$quickStats = $(if ($case -eq 'balloon') { @{ HostMemoryUsage = 1500; BalloonedMemory = 1000; SwappedMemory = 200 } })
 function Get-Datacenter($Cluster, $VMHost) { @{ Name = 'dc' } }
 function Get-Cluster {
     foreach ($name in $names) {
@@ -49,7 +50,7 @@ function Get-VM {
         [pscustomobject]@{ Name = ('erp', 'db')[$number % 2]; Id = "VirtualMachine-vm-$number"; Uid = $uid; PowerState = 'PoweredOn'
             NumCpu = 2; MemoryGB = 8; HARestartPriority = 'ClusterRestartPriority'; VMHost = @{ Id = "HostSystem-host-$number" }
             DatastoreIdList = @('Datastore-datastore-1'; $given.Backing.Datastore.Value); Notes = 'S3CRET'
-            ExtensionData = @{ Network = @([pscustomobject]@{ Value = 'edge-1' }); Summary = @{ Config = @{ MemoryReservation = 1024; VmPathName = $givenPath } }; Config = @{ Hardware = @{ Device = @(@{ Backing = $backing }; $otherDevices[$case]; $given) } } } }
+            ExtensionData = @{ Network = @([pscustomobject]@{ Value = 'edge-1' }); Summary = @{ QuickStats = $quickStats; Config = @{ MemoryReservation = 1024; VmPathName = $givenPath } }; Config = @{ Hardware = @{ Device = @(@{ Backing = $backing }; $otherDevices[$case]; $given) } } } }
     }
 }
 function Get-Datastore {

@@ -336,3 +336,12 @@ fn vsphere_reports_each_device_of_a_host() {
         assert_tied(&open(&links[case]), "db", blockers);
     }
 }
+
+#[test]
+fn vsphere_counts_ballooned_and_swapped_memory_as_in_use() {
+    let Some(links) = run("powercli.ps1", "vsphere-powercli.ps1", "", &["balloon"]) else {
+        return;
+    };
+    let in_use = vm(&open(&links["balloon"]), "db").memory_in_use;
+    assert_eq!(in_use, Some(headroom_model::units::Memory::from_mib(2_700)));
+}
