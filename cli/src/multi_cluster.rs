@@ -28,8 +28,8 @@ pub fn fleet_table(lines: &mut [FleetLine]) -> Outline {
     let has_fixes = lines.iter().any(FleetLine::has_second_plan);
     let snapshot = cpu_snapshot_note(lines);
     let notes = [
-        Some("“Full” is the share of memory that the VMs need after the target failures."),
-        has_fixes.then_some("An arrow leads to the figure after the fix, or under the condition."),
+        Some("“Full” is the share of memory that the VMs need after the failures that the cluster must survive."),
+        has_fixes.then_some("A value after an arrow applies once the fix in the last column is made, or if the condition there is true."),
         snapshot.as_deref(),
         is_cut.then_some("For the whole text, run “headroom assess” with --cluster NAME."),
     ];

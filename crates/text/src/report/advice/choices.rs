@@ -5,7 +5,7 @@ use headroom_analysis::advice::fixes::{Action, Fix, HostPurchase};
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::capacity::gpus::gpus_needed_and_left;
 use headroom_assess::assess::checks::SummaryStatus;
-use headroom_model::base::words::{capitalized, counted, list};
+use headroom_model::base::words::{alternatives, capitalized, counted, list};
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::units::count;
 use headroom_solver::cluster::{Dimension, probe_vm};
@@ -200,12 +200,11 @@ fn conditions(actions: &[&Action]) -> Vec<String> {
         }
     }
     let sentence = |(clause, numbers): (String, Vec<usize>)| {
-        let scope = match numbers.len() {
-            all if all == actions.len() => "Confirm".to_owned(),
-            1 => format!("For fix {}, confirm", numbers[0]),
-            _ => format!("For fixes {}, confirm", list(numbers.iter().map(usize::to_string), 3)),
-        };
-        format!("{scope} that {clause}.")
+        if numbers.len() == actions.len() {
+            return format!("Confirm that {clause}.");
+        }
+        let numbers = alternatives(&Vec::from_iter(numbers.iter().map(usize::to_string)));
+        format!("If you choose fix {numbers}, first confirm that {clause}.")
     };
     clauses.into_iter().map(sentence).collect()
 }
