@@ -419,6 +419,64 @@ fn share_bound_is_sound() {
 }
 
 #[test]
+fn bounds_of_the_dynamic_mode_are_sound_where_they_first_clear_a_failure() {
+    let (mut failures, mut cleared) = (0, 0);
+    for seed in cases(200) {
+        let random = &mut Random::new(seed << 1);
+        let mut plan = large_static_plan(random);
+        plan.policy.scheduler = Some(Scheduler::ProxmoxDynamic);
+        let mut case = Case::from_plan(plan).unwrap();
+        let size = pick(random, &[1, 2]);
+        let sets = Sets::new(&case.cluster.failure_units, size);
+        let mut uncleared = Vec::from_iter(sets.step_by(size.pow(5)));
+        failures += uncleared.len();
+        for _ in 0..40 {
+            let engine = Engine::new(case.layout());
+            let bounds = [engine.bound(size), engine.peak_bound(size)];
+            let is_cleared =
+                |failed: &mut Vec<_>| bounds.iter().flatten().any(|bound| bound.clears(failed));
+            for failed in uncleared.extract_if(.., is_cleared) {
+                assert!(all_models_succeed(&engine, &failed, random), "seed {seed}: {failed:?}");
+                cleared += 1;
+            }
+            case.add_memory(2 * GIB);
+        }
+    }
+    assert!(cleared > failures / 4, "only {cleared} of {failures} failures cleared");
+}
+
+#[test]
+fn a_shuffled_order_reverses_rules_as_a_reordered_configuration_does() {
+    let mut with_rules = 0;
+    for seed in cases(2000) {
+        let random = &mut Random::new(seed << 1);
+        let Some(case) =
+            Case::new(random, PlatformId::KvmPacemaker, &[Scheduler::PacemakerBalanced])
+        else {
+            continue;
+        };
+        let mut order = case.simulator.start_orders()[0].to_vec();
+        for end in 1..order.len() {
+            order.swap(end, random.below(end as u64 + 1) as usize);
+        }
+        let layout = case.layout();
+        let first = Cib::new(&layout, 0);
+        let reordered = first.reordered(&layout, &order);
+        with_rules += u32::from(!case.cluster.exclusion_groups.is_empty());
+        for strategy in [Strategy::Default, Strategy::Balanced, Strategy::Minimal] {
+            let settings = Settings { reversed: 0, ..random_settings(random, strategy) };
+            let (failed, budget) = (case.random_failure(random), &mut Budget::default());
+            assert_eq!(
+                pacemaker::simulate_in(&layout, &first, &order, &failed, settings, budget),
+                pacemaker::simulate(&layout, &reordered, &failed, settings, budget),
+                "seed {seed}: {settings:?}"
+            );
+        }
+    }
+    assert!(with_rules > 0);
+}
+
+#[test]
 fn a_reordered_configuration_predicts_as_a_new_one() {
     let mut with_rules = 0;
     for seed in cases(2000) {

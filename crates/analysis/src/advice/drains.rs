@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use headroom_assess::assess::Assessment;
 use headroom_assess::migration::schedule::{
-    DrainPlatform, HostSchedule, RollingUpdate, UnitMove, WaveCheck, WaveConcern,
+    DrainPlatform, DrainScheduler, HostSchedule, RollingUpdate, UnitMove, WaveCheck, WaveConcern,
     drain_concurrency, parallel_update, platform_tolerance, platform_update,
 };
 use headroom_model::model::{CheckKind, Plan, VmGroup};
@@ -107,11 +107,13 @@ fn with_platform<T>(
         let search = || moves_with_others(plan, assessment, host, effort);
         searched.borrow_mut().entry(host).or_insert_with(search).clone()
     };
+    let simulator = assessment.simulator.for_drains();
+    let scheduler = simulator.as_ref().map(|simulator| simulator.prepare(&assessment.cluster));
     let mut platform = DrainPlatform::new(
         plan,
         &assessment.cluster,
         &assessment.placement,
-        assessment.simulator.for_drains(),
+        scheduler.as_ref().map(|scheduler| scheduler as &dyn DrainScheduler),
         &make_space,
         effort,
     );

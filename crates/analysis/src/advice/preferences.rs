@@ -53,7 +53,8 @@ fn for_modes(baseline: Baseline, modes: &[Scheduler]) -> Option<Preferences> {
             unchanged_modes += 1;
             combined.unresolved.extend(preferences.unresolved);
         } else {
-            unchanged_modes = 0;
+            // The search has confirmed this mode with its new preferences.
+            unchanged_modes = usize::from(preferences.unresolved.is_empty());
             combined.unresolved.clear();
             combined.list.extend(preferences.list);
         }

@@ -1,6 +1,7 @@
 //! The result for one platform and one host model.
 
 use std::cmp::Reverse;
+use std::sync::OnceLock;
 
 use headroom_assess::assess::blocking_rules::VmRule;
 use headroom_assess::assess::checks::cpu::{SnapshotMargin, load_and_capacity, vcpus_and_cores};
@@ -86,6 +87,8 @@ pub struct Design {
     /// The results for each of `clusters`.
     assessments: Vec<Assessment>,
     minimum_needs_placement: bool,
+    /// [`Design::verdict`], once it was asked for.
+    verdict: OnceLock<Summary>,
 }
 
 /// The hosts that one resource needs, including those that may fail.
@@ -148,6 +151,10 @@ impl Design {
 
     /// The verdict that the overview gives for the weakest cluster.
     pub fn verdict(&self) -> Summary {
+        self.verdict.get_or_init(|| self.counted_summary()).clone()
+    }
+
+    fn counted_summary(&self) -> Summary {
         if !self.summary.status.recovers() {
             return self.summary.clone();
         }
@@ -210,6 +217,7 @@ impl Design {
             is_undecided,
             bare_minimum,
             minimum_needs_placement: bare.iter().flatten().any(is_placed),
+            verdict: OnceLock::new(),
             minimums: minimums(&needs, &limit, hosts),
             limit,
             needs,

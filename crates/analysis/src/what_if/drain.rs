@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use headroom_assess::assess::Assessment;
 use headroom_assess::migration::schedule::{
-    HostSchedule, MoveKind, Schedule, ShutdownReason, Step,
+    DrainScheduler, HostSchedule, MoveKind, Schedule, ShutdownReason, Step,
 };
 use headroom_model::edit::names::split_member;
 use headroom_model::model::{Plan, Power};
@@ -14,8 +14,8 @@ use headroom_solver::cluster::{Cluster, HostIndex, Placement, UnitIndex, VmIndex
 use super::proposal::Proposal;
 use crate::advice::drains;
 use crate::advice::moves::{Move, MoveMethod, MoveTime, Moves, Proof, move_times};
-use crate::advice::recommendation::assess_current;
 use crate::advice::recommendation::edit::{Departure, EditedPlan};
+use crate::advice::recommendation::{Baseline, assess_current};
 use crate::advice::relocation::existing_part;
 
 /// The drain of the hosts that leave, as the maintenance window schedules it.
@@ -28,7 +28,7 @@ pub(super) struct ScheduledDrain {
 impl ScheduledDrain {
     /// Returns `None` if other existing VMs need a host too, or if a VM of a retired host cannot migrate. Every
     /// move is then a single move.
-    pub(super) fn new(edited: &EditedPlan, effort: Effort) -> Option<ScheduledDrain> {
+    pub(super) fn new(baseline: Baseline, edited: &EditedPlan) -> Option<ScheduledDrain> {
         let [drained, retired] =
             [Departure::Drain, Departure::Retire].map(|kind| edited.departing_hosts(kind));
         let names = [&drained[..], &retired].concat();
@@ -37,7 +37,12 @@ impl ScheduledDrain {
             return None;
         }
 
-        let assessment = assess_current(&edited.plan, effort).ok()?;
+        let effort = baseline.effort;
+        let assessment = if edited.plan == *baseline.plan {
+            baseline.assessment.clone()
+        } else {
+            assess_current(&edited.plan, effort).ok()?
+        };
         let hosts = names.iter().map(|name| edited.plan.host_index(name).map(HostIndex));
         let hosts = Vec::from_iter(hosts.collect::<Option<BTreeSet<HostIndex>>>()?);
         if hosts.iter().any(|host| !assessment.cluster.host(*host).in_service)
@@ -154,17 +159,11 @@ fn step_time(step: &Step) -> MoveTime {
 pub(super) fn reboots(plan: &Plan, hosts: &[String], effort: Effort) -> Option<Vec<VmIndex>> {
     plan.pacemaker_configuration()?;
     let assessment = assess_current(plan, effort).ok()?;
-    let (scheduler, mut vms) = (assessment.simulator.for_drains()?, BTreeSet::new());
+    let (simulator, mut vms) = (assessment.simulator.for_drains()?, BTreeSet::new());
+    let scheduler = simulator.prepare(&assessment.cluster);
     for host in hosts {
-        vms.extend(
-            scheduler
-                .predict(
-                    &assessment.cluster,
-                    &assessment.placement,
-                    &[HostIndex(plan.host_index(host)?)],
-                )?
-                .rebooted,
-        );
+        let host = HostIndex(plan.host_index(host)?);
+        vms.extend(scheduler.predict(&assessment.placement, &[host])?.rebooted);
     }
     Some(vms.into_iter().collect())
 }

@@ -557,7 +557,7 @@ fn from_known_placement(
     }
 
     let exact_plan = exact_plan.filter(|_| edited.new_vms.is_empty());
-    let drain = drain::ScheduledDrain::new(&edited, effort);
+    let drain = drain::ScheduledDrain::new(baseline, &edited);
     let stopped = drain.as_ref().map(|drain| drain.stop_immovable_vms(&mut start));
     let search = ChangeSearch::new(baseline, &request, &edited, start)?;
     let mut result = search.best_result(drain.as_ref(), exact_plan.as_ref())?;

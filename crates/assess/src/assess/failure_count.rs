@@ -32,7 +32,14 @@ impl FailureCount {
     /// Counts with the plan's own search budget, whatever the effort of `assessment`.
     pub fn new(plan: &Plan, assessment: &Assessment) -> FailureCount {
         let placement = counted_placement(assessment);
-        Ascent::new(plan, assessment, placement.as_ref()).count(Some(FURTHER_STEPS))
+        let mut ascent = Ascent::new(plan, assessment, placement.as_ref());
+        if let Some(tested) = &mut ascent.tested
+            && *tested.placement == assessment.placement
+            && assessment.summary().status.recovers()
+        {
+            tested.restarts.skip_to(&assessment.restart);
+        }
+        ascent.count(Some(FURTHER_STEPS))
     }
 
     /// The most failures with which every check is known to pass. `None` if there are no VMs, or if

@@ -80,26 +80,36 @@ impl<'a> BalanceBound<'a> {
         }
     }
 
-    /// The condition for a failure that displaces at most `load`, or `None` if the bound proves
-    /// nothing. `needed(host, other)` is the minimum load that `other` has received when `host` is
-    /// chosen for the VM that overcommits it.
+    /// The condition that a failure displaces too little load for an overcommit, or `None` if the
+    /// bound proves nothing. `needed(host, other)` is the minimum load that `other` has received when
+    /// `host` is chosen for the VM that overcommits it.
     pub(super) fn by_load(
         &self,
-        load: i64,
+        load: &dyn Fn(VmIndex) -> i64,
         needed: &dyn Fn(HostIndex, HostIndex) -> i64,
     ) -> Option<Condition> {
         let (capacity, excluded_hosts) = (&self.layout.hard, self.excluded_hosts());
         let memory = self.max_displaced(|vm| self.memory(vm));
         let hosts: Vec<HostIndex> = capacity.open_hosts().collect();
-        let is_safe = |host: HostIndex| {
-            memory <= capacity.on_host(host)[Dimension::Memory] || {
-                let others = hosts.iter().filter(|other| **other != host);
-                let needed_loads = others.map(|other| needed(host, *other).clamp(0, load + 1));
-                exceeds_without_largest(needed_loads, excluded_hosts, load)
+        (hosts.len() > excluded_hosts).then_some(())?;
+        let total = |vms: &[VmIndex]| vms.iter().map(|vm| load(*vm)).sum::<i64>();
+        let loads = Vec::from_iter(self.vms.iter().map(|vms| vms.map(total)));
+        let lowest = hosts.iter().filter_map(|host| loads[*host]).min().unwrap_or(0);
+        let mut margin =
+            sum_of_largest(loads.iter().flatten().copied().collect(), self.max_failed) + 1;
+        for &host in &hosts {
+            let others = hosts.iter().filter(|other| **other != host);
+            let needed_loads = others.map(|other| needed(host, *other).clamp(0, margin));
+            if memory > capacity.on_host(host)[Dimension::Memory]
+                && !exceeds_without_largest(needed_loads.clone(), excluded_hosts, margin - 1)
+            {
+                let needed_loads = Vec::from_iter(needed_loads);
+                margin =
+                    needed_loads.iter().sum::<i64>() - sum_of_largest(needed_loads, excluded_hosts);
+                (margin > lowest * self.max_failed as i64).then_some(())?;
             }
-        };
-        (hosts.len() > excluded_hosts && hosts.iter().copied().all(is_safe))
-            .then(|| self.covered_failures())
+        }
+        Some(Condition { costs: loads.iter().map(|load| load.unwrap_or(margin)).collect(), margin })
     }
 
     /// The bound if the load is the number of VMs. `lead(host, other)` is the most by which the count of `other`
@@ -126,6 +136,6 @@ impl<'a> BalanceBound<'a> {
         };
         let received: Vec<i64> =
             self.layout.cluster.host_indices().map(guaranteed_vm_count).collect();
-        self.by_load(self.max_displaced(|_| 1), &|host, other| received[host] - lead(host, other))
+        self.by_load(&|_| 1, &|host, other| received[host] - lead(host, other))
     }
 }

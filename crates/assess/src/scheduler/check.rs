@@ -53,7 +53,7 @@ pub enum Evidence {
 }
 
 /// The result of the restart check.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone)]
 pub struct RestartCheck {
     /// The state of the check.
     pub state: RestartState,
@@ -63,7 +63,18 @@ pub struct RestartCheck {
     pub finding: Option<Prediction>,
     /// The hosts that failed before those of `finding`, if failures follow one another.
     pub earlier: Vec<HostIndex>,
+    /// The number of failures that passed, and the budget afterward. It is not part of the result.
+    passed: Option<(usize, Budget)>,
 }
+
+impl PartialEq for RestartCheck {
+    fn eq(&self, other: &RestartCheck) -> bool {
+        (self.state, self.evidence, &self.finding, &self.earlier)
+            == (other.state, other.evidence, &other.finding, &other.earlier)
+    }
+}
+
+impl Eq for RestartCheck {}
 
 /// A placement whose restart check has run, so that it need not run again.
 #[derive(Debug, Clone)]
@@ -90,6 +101,7 @@ impl RestartCheck {
         evidence: Evidence::Simulation,
         finding: None,
         earlier: Vec::new(),
+        passed: None,
     };
 
     /// The result before any failure is simulated.
@@ -98,6 +110,7 @@ impl RestartCheck {
         evidence: Evidence::OverBudget,
         finding: None,
         earlier: Vec::new(),
+        passed: None,
     };
 }
 
@@ -262,6 +275,13 @@ impl<'a> AscendingCheck<'a> {
         }
     }
 
+    /// Continues after a check of the same placement, if that passed. It stands for all smaller numbers too.
+    pub(crate) fn skip_to(&mut self, check: &RestartCheck) {
+        if let Some((failures, budget)) = &check.passed {
+            (self.results, self.budget) = (vec![check.clone(); failures + 1], budget.clone());
+        }
+    }
+
     /// The result for this number of failures.
     pub(crate) fn up_to(&mut self, failures: u32) -> RestartCheck {
         let failures = self.engine.layout.cluster.failure_units.len().min(failures as usize);
@@ -316,6 +336,8 @@ struct CheckRun<'a> {
     steps_for_worst: u64,
     /// Whether to look for an unsuccessful recovery among more failures than the budget can confirm.
     needs_finding: bool,
+    /// The number of failure units that was checked last.
+    size: usize,
     evidence: Evidence,
     finding: Option<Prediction>,
     earlier: Vec<HostIndex>,
@@ -327,6 +349,7 @@ impl CheckRun<'_> {
             budget,
             steps_for_worst,
             needs_finding: true,
+            size: 0,
             evidence: Evidence::NothingToRestart,
             finding: None,
             earlier: Vec::new(),
@@ -353,6 +376,7 @@ impl CheckRun<'_> {
             evidence: self.evidence,
             finding: self.finding,
             earlier: self.earlier,
+            passed: (state == RestartState::Pass).then(|| (self.size, self.budget.clone())),
         }
     }
 
@@ -370,6 +394,7 @@ impl CheckRun<'_> {
     /// Checks the failures of exactly `size` failure units. If `is_last`, no larger failures follow,
     /// so the budget may be extended to finish.
     fn check_size(&mut self, engine: &Engine, size: usize, is_last: bool) {
+        self.size = size;
         let (cluster, is_unknown_scheduler) =
             (engine.layout.cluster, engine.is_unknown_scheduler());
         let bounds = engine.bounds(max_failed_hosts(cluster, size));

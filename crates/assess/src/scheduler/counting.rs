@@ -81,6 +81,12 @@ struct Competition {
     vms_by_tier: Vec<i64>,
 }
 
+impl Competition {
+    fn new() -> Competition {
+        Competition { host: HostIndex(0), classes: Vec::new(), vms_by_tier: Vec::new() }
+    }
+}
+
 /// The starts after one failure.
 pub(super) struct CountedRecovery<'a> {
     layout: &'a Layout<'a>,
@@ -117,8 +123,14 @@ impl<'a> CountedRecovery<'a> {
     }
 
     pub(super) fn add(&mut self, start: Start, candidates: Candidates) {
-        let vm_count = start.vm_count();
+        self.add_all(vec![start], candidates);
+    }
+
+    /// Adds starts that have the same candidates.
+    pub(super) fn add_all(&mut self, mut starts: Vec<Start>, candidates: Candidates) {
+        let vm_count = starts.iter().map(Start::vm_count).sum();
         match *self.hosts(&candidates) {
+            _ if starts.is_empty() => return,
             [] => {
                 self.is_complete = false;
                 return;
@@ -128,10 +140,10 @@ impl<'a> CountedRecovery<'a> {
         }
         match self.classes.iter_mut().find(|class| class.candidates == candidates) {
             Some(class) => {
-                class.starts.push(start);
+                class.starts.append(&mut starts);
                 class.vm_count += vm_count;
             }
-            None => self.classes.push(Class { candidates, starts: vec![start], vm_count }),
+            None => self.classes.push(Class { candidates, starts, vm_count }),
         }
     }
 
@@ -143,12 +155,33 @@ impl<'a> CountedRecovery<'a> {
 
     /// Up to `limit` overloads that the bound does not rule out, the worst first.
     pub(super) fn worst_overloads(&mut self, limit: usize) -> Vec<Overload> {
-        let simulator = self.layout.simulator;
-        let key = |start: &Start| (-start.memory, simulator.orders[0].ranks[start.vm]);
-        for class in &mut self.classes {
-            class.starts.sort_unstable_by_key(key);
+        let (mut overloads, mut competition) = (Vec::<Overload>::new(), Competition::new());
+        let Some((sums, first)) = self.prepare(&mut competition) else { return overloads };
+        for host in &self.online[first..] {
+            let min_excess = overloads.get(limit - 1).map_or(1, |last| last.excess);
+            if let Some(found) = self.overload(*host, &sums, min_excess, &mut competition) {
+                overloads.push(found);
+                let name_rank = |host: HostIndex| self.layout.simulator.nodes[host].name_rank;
+                sort_by_key(&mut overloads, |found| (-found.excess, name_rank(found.host)));
+                overloads.truncate(limit);
+            }
         }
-        sort_by_key(&mut self.classes, |class| key(&class.starts[0]));
+        overloads
+    }
+
+    /// Whether there is any such overload.
+    pub(super) fn has_overload(&mut self) -> bool {
+        let competition = &mut Competition::new();
+        self.prepare(competition).is_some_and(|(sums, first)| {
+            let mut hosts = self.online[first..].iter();
+            hosts.any(|host| self.overload(*host, &sums, 1, competition).is_some())
+        })
+    }
+
+    /// Builds the tables. If some host may be overloaded, sorts the starts, and returns
+    /// [`CountedRecovery::sums_of_largest`] and the position of the first such host in `online`.
+    fn prepare(&mut self, competition: &mut Competition) -> Option<(Vec<i64>, usize)> {
+        let simulator = self.layout.simulator;
         let vms = self.classes.iter().map(|class| class.vm_count).sum();
         self.deficits = Vec::from_iter(self.tiers.iter().map(|tier| {
             let hosts =
@@ -156,19 +189,15 @@ impl<'a> CountedRecovery<'a> {
             Deficits::new(&hosts, simulator.nodes.len(), vms)
         }));
         let sums = self.sums_of_largest();
-        let mut overloads: Vec<Overload> = Vec::new();
-        let mut competition =
-            Competition { host: HostIndex(0), classes: Vec::new(), vms_by_tier: Vec::new() };
-        for host in &self.online {
-            let min_excess = overloads.get(limit - 1).map_or(1, |last| last.excess);
-            if let Some(found) = self.overload(*host, &sums, min_excess, &mut competition) {
-                overloads.push(found);
-                let name_rank = |host: HostIndex| simulator.nodes[host].name_rank;
-                sort_by_key(&mut overloads, |found| (-found.excess, name_rank(found.host)));
-                overloads.truncate(limit);
-            }
+        let is_open =
+            |host: &HostIndex| self.harmless_count(*host, &sums, 1, competition).is_some();
+        let first = self.online.iter().position(is_open)?;
+        let key = |start: &Start| (-start.memory, simulator.orders[0].ranks[start.vm]);
+        for class in &mut self.classes {
+            class.starts.sort_unstable_by_key(key);
         }
-        overloads
+        sort_by_key(&mut self.classes, |class| key(&class.starts[0]));
+        Some((sums, first))
     }
 
     /// The memory of the largest start, of the largest two, and so on.
@@ -183,6 +212,30 @@ impl<'a> CountedRecovery<'a> {
         sums
     }
 
+    /// The most starts that surely fit on a host, whose competition this sets. `None` if the host
+    /// cannot get enough of them for an excess of `min_excess`, which is the usual case.
+    fn harmless_count(
+        &self,
+        host: HostIndex,
+        sums: &[i64],
+        min_excess: i64,
+        competition: &mut Competition,
+    ) -> Option<usize> {
+        let free = self.free[host].max(0);
+        let is_unusable =
+            self.classes.iter().any(|class| class.candidates.unusable.contains(&host));
+        let count_below = |excess: i64| {
+            if is_unusable { 0 } else { sums.partition_point(|sum| *sum - free < excess) }
+        };
+        let needed = count_below(min_excess) + 1;
+        (needed <= sums.len()).then_some(())?;
+        self.set_competition(host, competition);
+        let may_be_last = |index: &usize| {
+            self.may_arrive(&self.classes[*index].candidates, competition, needed, needed)
+        };
+        competition.classes.iter().any(may_be_last).then(|| count_below(1))
+    }
+
     /// The overload of one host. It may be `None` if its excess is less than `min_excess`.
     fn overload(
         &self,
@@ -191,20 +244,8 @@ impl<'a> CountedRecovery<'a> {
         min_excess: i64,
         competition: &mut Competition,
     ) -> Option<Overload> {
+        let harmless = self.harmless_count(host, sums, min_excess, competition)?;
         let free = self.free[host].max(0);
-        let is_unusable =
-            self.classes.iter().any(|class| class.candidates.unusable.contains(&host));
-        let count_below = |excess: i64| {
-            if is_unusable { 0 } else { sums.partition_point(|sum| *sum - free < excess) }
-        };
-        let (harmless, needed) = (count_below(1), count_below(min_excess) + 1);
-        (needed <= sums.len()).then_some(())?;
-        self.set_competition(host, competition);
-        // Usually this test ends the search.
-        let may_be_last = |index: &usize| {
-            self.may_arrive(&self.classes[*index].candidates, competition, needed, needed)
-        };
-        competition.classes.iter().any(may_be_last).then_some(())?;
         // Bisect for the most starts that the host can get.
         let (mut possible, mut impossible, mut count) = (harmless, sums.len() + 1, harmless + 1);
         while possible + 1 < impossible {
@@ -244,29 +285,28 @@ impl<'a> CountedRecovery<'a> {
     fn largest_arrivals(&self, competition: &Competition, count: usize) -> Option<Vec<StartIndex>> {
         let host = competition.host;
         // The next start of each class that can take the position, and so every earlier one.
-        let mut next: Vec<Option<usize>> = vec![None; self.classes.len()];
+        let mut next: Vec<Option<usize>> = vec![None; competition.classes.len()];
         let mut arrivals = Vec::with_capacity(count);
         for position in (1..=count).rev() {
-            let mut best: Option<StartIndex> = None;
-            for &index in &competition.classes {
+            let mut best: Option<(i64, usize, &mut usize)> = None;
+            for (&index, next) in competition.classes.iter().zip(&mut next) {
                 let class = &self.classes[index];
-                if next[index].is_none()
+                if next.is_none()
                     && self.may_arrive(&class.candidates, competition, position, count)
                 {
-                    next[index] = Some(0);
+                    *next = Some(0);
                 }
                 let limit = if class.candidates.rule.is_some() { 1 } else { class.starts.len() };
-                if let Some(member) = next[index].filter(|member| *member < limit)
-                    && best.is_none_or(|best| {
-                        self.weight((index, member), host) > self.weight(best, host)
-                    })
-                {
-                    best = Some((index, member));
+                if let Some(member) = next.as_mut().filter(|member| **member < limit) {
+                    let weight = self.weight((index, *member), host);
+                    if best.as_ref().is_none_or(|(heaviest, ..)| weight > *heaviest) {
+                        best = Some((weight, index, member));
+                    }
                 }
             }
-            let (class, member) = best?;
-            next[class] = Some(member + 1);
-            arrivals.push((class, member));
+            let (_, class, member) = best?;
+            arrivals.push((class, *member));
+            *member += 1;
         }
         arrivals.reverse();
         Some(arrivals)

@@ -333,7 +333,7 @@ impl<'a> Engine<'a> {
         applies.then(|| guarantee::bound(layout, max_failed))?
     }
 
-    /// A bound for Proxmox VE's static mode that only saves time. A failure that it clears takes the
+    /// A bound for Proxmox VE's TOPSIS modes that only saves time. A failure that it clears takes the
     /// steps of its simulations, so that the budget ends a search at the same point with or without it.
     pub fn peak_bound(&self, max_failed: usize) -> Option<Bound> {
         let conditions = self.models.iter().map(|model| match model {
@@ -566,10 +566,9 @@ impl<'a> Engine<'a> {
 
     /// Pacemaker's configuration with the VMs in a start order.
     fn cib_in(&self, order: usize) -> Option<&Cib<'a>> {
-        match order {
-            0 => self.cib.as_ref(),
-            _ => Some(self.reordered[order - 1].get_or_init(|| Cib::new(&self.layout, order))),
-        }
+        let (first, layout) = (self.cib.as_ref()?, &self.layout);
+        let reorder = || first.reordered(layout, &layout.simulator.orders[order].vms);
+        Some(if order == 0 { first } else { self.reordered[order - 1].get_or_init(reorder) })
     }
 
     /// The number of start orders that can change an outcome.

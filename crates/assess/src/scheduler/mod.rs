@@ -41,6 +41,7 @@ mod xapi;
 pub(crate) use any_placement::Totals;
 pub(crate) use check::AscendingCheck;
 pub use check::{CheckedPlacement, Evidence, RestartCheck, RestartState};
+pub use drain::DrainSimulator;
 pub(crate) use even_spread::complete_evenly;
 pub use even_spread::{Spread, even_spread};
 pub use headroom_model::model::schedulers_of;

@@ -175,7 +175,7 @@ impl<'a> Decisions<'a> {
     fn competing(&self) -> impl Iterator<Item = VmHost> {
         let vms = &self.layout.cluster.vms;
         let defers = self.layout.simulator.defers_optional_vms();
-        self.entries.iter().copied().filter(move |(vm, _)| vms[*vm].restarts || !defers)
+        self.entries.iter().copied().filter(move |(vm, _)| !defers || vms[*vm].restarts)
     }
 
     /// The free capacity of each host once the displaced VMs have left it.
@@ -199,7 +199,11 @@ impl<'a> Decisions<'a> {
         let mut first_overflow: Vec<Option<VmIndex>> = vec![None; free.len()];
         for (vm, host) in self.competing() {
             let Some(host) = host else { continue };
-            free[host][Dimension::Memory] -= self.demand(vm)[Dimension::Memory];
+            free[host][Dimension::Memory] -= if self.is_displaced(vm) {
+                self.layout.running_demand(vm)[Dimension::Memory]
+            } else {
+                self.layout.restart_memory()[vm.position()]
+            };
             if free[host][Dimension::Memory] < 0 {
                 first_overflow[host].get_or_insert(vm);
             }

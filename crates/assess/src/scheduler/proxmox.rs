@@ -26,6 +26,7 @@ use super::balance_bound::BalanceBound;
 use super::bound::Condition;
 use super::layout::Layout;
 use super::prediction::{Prediction, VmHost};
+use super::topsis::Pair;
 use rules::Rules;
 use usage::{Loads, Usage};
 
@@ -51,8 +52,24 @@ pub(super) struct Manager {
     /// The HA services of each node. Stopped ones are recovered too, and add to their new node's
     /// load for the rest of that recovery.
     services: Vec<Vec<VmIndex>>,
-    /// For each guest, whether it has no rule and no preference in the plan.
-    has_no_rules: Vec<bool>,
+    guests: Vec<Service>,
+}
+
+/// What the recovery of most guests needs. It is far faster to read than the cluster's VMs.
+#[derive(Clone, Copy)]
+struct Service {
+    /// The configured memory, in KiB.
+    memory: i64,
+    vcpus: u32,
+    /// Whether it has no rule and no preference in the plan.
+    has_no_rules: bool,
+    has_unit: bool,
+}
+
+impl Service {
+    fn size(self) -> Pair {
+        [self.vcpus.into(), self.memory as f64]
+    }
 }
 
 impl Manager {
@@ -72,10 +89,16 @@ impl Manager {
             usage: vec![Usage::default(); hosts],
             rules: Rules::new(layout),
             services: vec![Vec::new(); hosts],
-            has_no_rules: Vec::with_capacity(layout.cluster.vms.len()),
+            guests: Vec::with_capacity(layout.cluster.vms.len()),
         };
         for (index, vm) in (0..).map(VmIndex).zip(&layout.cluster.vms) {
-            manager.has_no_rules.push(rules::is_unconstrained(layout, index));
+            let guest = layout.simulator.guest(vm);
+            manager.guests.push(Service {
+                memory: guest.configured,
+                vcpus: guest.vcpus,
+                has_no_rules: rules::is_unconstrained(layout, index),
+                has_unit: vm.unit.is_some(),
+            });
             let stopped_on = vm.home.filter(|_| vm.unit.is_none());
             if let Some(host) = layout.host_of(index).or(stopped_on) {
                 manager.add(layout, index, host);
@@ -111,7 +134,7 @@ impl Manager {
     /// Whether every online node is a candidate for a guest.
     #[inline]
     fn is_unconstrained(&self, layout: &Layout, vm: VmIndex) -> bool {
-        self.has_no_rules[vm] && !layout.is_pinned(vm)
+        self.guests[vm].has_no_rules && !layout.is_pinned(vm)
     }
 
     /// What a guest adds to the load of its node.
@@ -138,10 +161,15 @@ impl Manager {
         }
     }
 
-    /// The same by [`peak_bound`].
+    /// The same by [`peak_bound`], which needs nodes whose CPUs are in use.
     pub(super) fn peak_condition(&self, layout: &Layout, max_failed: usize) -> Option<Condition> {
-        (self.score == Score::Configured).then_some(())?;
-        peak_bound::by_peak(layout, &self.usage, &self.displaced(layout, max_failed))
+        match self.score {
+            Score::Guests => None,
+            Score::Configured => {
+                peak_bound::by_peak(layout, &self.usage, &self.displaced(layout, max_failed))
+            }
+            Score::Measured => self.condition(layout, max_failed),
+        }
     }
 
     fn displaced<'a>(&'a self, layout: &'a Layout<'a>, max_failed: usize) -> BalanceBound<'a> {
@@ -150,7 +178,7 @@ impl Manager {
         // groups.
         let mut excluded_counts = vec![0; cluster.exclusion_groups.len()];
         let all = (0..).map(VmIndex).zip(&cluster.vms);
-        for (index, vm) in all.filter(|(index, _)| !self.has_no_rules[*index]) {
+        for (index, vm) in all.filter(|(index, _)| !self.guests[*index].has_no_rules) {
             for rule in &vm.claim.exclusions {
                 excluded_counts[*rule as usize] += self.rules.group(layout, &index).len();
             }
@@ -297,10 +325,10 @@ impl<'a> Recovery<'a> {
         if !self.manager.is_unconstrained(self.layout, index) {
             return self.start_with_rules(index);
         }
-        let vm = &self.layout.cluster.vms[index];
-        let position = self.loads.assign(self.layout.simulator.guest(vm), 0..self.online.len());
+        let guest = self.manager.guests[index];
+        let position = self.loads.assign(guest.size(), 0..self.online.len());
         let chosen = position.map(|position| self.online[position]);
-        self.decisions.extend(vm.unit.map(|_| (index, chosen)));
+        self.decisions.extend(guest.has_unit.then_some((index, chosen)));
         chosen
     }
 
@@ -311,7 +339,7 @@ impl<'a> Recovery<'a> {
         let positions = nodes.iter().filter_map(|host| online.binary_search(host).ok());
         let chosen = self
             .loads
-            .assign(layout.simulator.guest(vm), positions)
+            .assign(self.manager.guests[index].size(), positions)
             .map(|position| online[position]);
         if let Some(host) = chosen {
             // The manager then migrates guests to reunite the group, which is not simulated.

@@ -101,9 +101,9 @@ impl Ranking {
         vm: Pair,
         candidates: impl Iterator<Item = usize> + Clone,
     ) -> Option<usize> {
-        let equal_nodes = self.equal_nodes.as_ref();
+        let equal_nodes = self.equal_nodes.as_mut();
         let winner = equal_nodes
-            .and_then(|equal| equal.clear_winner(&self.nodes, vm, candidates.clone()))
+            .and_then(|equal| equal.clear_winner(self.nodes.len(), vm, candidates.clone()))
             .or_else(|| best(&mut self.nodes, vm, candidates))?;
         self.nodes[winner].add(vm);
         if let Some(equal_nodes) = &mut self.equal_nodes {

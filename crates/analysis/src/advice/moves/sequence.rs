@@ -88,7 +88,9 @@ fn make_move(state: &mut MoveState, waiting: &mut [PendingMove], unit: UnitIndex
     let has_rules = !state.cluster.kind_of(unit).running.exclusions.is_empty();
     state.move_unit(unit, to);
     for pending in waiting {
-        if has_rules || pending.to == from || pending.to == to || pending.unit == unit {
+        // Only the destination loses capacity, and only the source gains some.
+        let affecting_host = if pending.fits { to } else { from };
+        if has_rules || pending.to == affecting_host || pending.unit == unit {
             pending.fits = state.can_move(pending.unit, pending.to);
         }
     }

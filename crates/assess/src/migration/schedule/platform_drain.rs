@@ -31,15 +31,10 @@ use crate::migration::timeout::LongestTimes;
 /// Up to this many single moves, each is tested for whether it is needed.
 const MAX_PRUNED_MOVES: usize = 16;
 
-/// A scheduler whose choices in a drain are known.
+/// Predicts the drains of one cluster.
 pub trait DrainScheduler {
     /// The likely result of putting hosts into maintenance. `None` if the simulation takes too long.
-    fn predict(
-        &self,
-        cluster: &Cluster,
-        placement: &Placement,
-        hosts: &[HostIndex],
-    ) -> Option<PredictedDrain>;
+    fn predict(&self, placement: &Placement, hosts: &[HostIndex]) -> Option<PredictedDrain>;
 }
 
 /// What a scheduler does in a drain.
@@ -61,7 +56,7 @@ pub struct DrainPlatform<'a> {
     pub(super) cluster: &'a Cluster,
     pub(super) placement: &'a Placement,
     pub(super) effort: Effort,
-    scheduler: Option<Box<dyn DrainScheduler>>,
+    scheduler: Option<&'a dyn DrainScheduler>,
     moves: MoveModel<'a>,
     /// How a VM of each shape moves when it is alone.
     kinds: Vec<Option<MoveKind>>,
@@ -77,7 +72,7 @@ impl<'a> DrainPlatform<'a> {
         plan: &'a Plan,
         cluster: &'a Cluster,
         placement: &'a Placement,
-        scheduler: Option<Box<dyn DrainScheduler>>,
+        scheduler: Option<&'a dyn DrainScheduler>,
         make_space: SpaceSearch<'a>,
         effort: Effort,
     ) -> DrainPlatform<'a> {
@@ -340,11 +335,7 @@ impl DrainSearch<'_> {
         // A VM that moves by a restart reboots its dependents, in a single move too.
         if !needed.is_empty()
             && let Some(scheduler) = &self.platform.scheduler
-            && let Some(unaided) = scheduler.predict(
-                self.platform.cluster,
-                &self.after(&drain.single_moves),
-                self.hosts,
-            )
+            && let Some(unaided) = scheduler.predict(&self.after(&drain.single_moves), self.hosts)
         {
             drain.rebooted.extend(unaided.rebooted);
             sort_by_key(&mut drain.rebooted, |vm| *vm);
@@ -434,7 +425,7 @@ impl DrainSearch<'_> {
         let mut rebooted = Vec::new();
         if let Some(scheduler) = &self.platform.scheduler {
             let prediction = scheduler
-                .predict(cluster, &placement, self.hosts)
+                .predict(&placement, self.hosts)
                 .filter(|prediction| prediction.succeeds)?;
             for (vm, host) in &prediction.targets {
                 let unit = cluster.vms[*vm].unit?;

@@ -62,7 +62,7 @@ pub fn platform_tolerance(
 ) -> Option<u32> {
     let DrainPlatform { plan, cluster, placement, effort, .. } = *platform;
     with_search(plan, cluster, placement, check, effort, |search| {
-        let (candidates, _) = search.all_candidates(max_wave_size, Some(platform));
+        let (candidates, _) = search.candidates(max_wave_size, Some(platform));
         candidates.iter().map(|waves| Risk::of(waves).tolerates.0).max()?
     })
 }
@@ -99,9 +99,8 @@ pub fn parallel_update(
         let (safe_groupings, mut limit) = (search.grouping.safe_groupings(), None);
         safe_groupings.iter().find(|waves| largest_wave_size(waves) > 1)?;
         loop {
-            let (candidates, are_fewest) =
-                search.candidates(&safe_groupings, limit, Some(platform));
-            let size = candidates
+            let (groupings, are_fewest) = search.groupings(&safe_groupings, limit);
+            let size = groupings
                 .iter()
                 .map(|waves| largest_wave_size(waves))
                 .max()
@@ -111,8 +110,14 @@ pub fn parallel_update(
                 limit = Some(size);
                 continue;
             }
-            let lowest_risk = candidates.iter().map(|waves| Risk::of(waves)).min()?;
-            if lowest_risk.is_acceptable_instead_of(serial_risk) {
+            // A grouping is given up at its first wave that misses the target.
+            let confirm = |wave| Some(search.confirm(wave, Some(platform))).filter(Wave::is_proved);
+            let candidates: Vec<Vec<Wave>> = groupings
+                .into_iter()
+                .filter_map(|waves| waves.into_iter().map(confirm).collect())
+                .collect();
+            let lowest_risk = candidates.iter().map(|waves| Risk::of(waves)).min();
+            if lowest_risk.is_some_and(|risk| risk.is_acceptable_instead_of(serial_risk)) {
                 let update = search.best(candidates, are_fewest);
                 return (update.schedule.total < serial.schedule.total).then_some(update);
             }
@@ -159,7 +164,7 @@ impl Risk {
     }
 
     fn is_acceptable_instead_of(self, serial: Risk) -> bool {
-        !self.misses_target && !self.needs_planned_targets && self.shutdowns <= serial.shutdowns
+        !self.needs_planned_targets && self.shutdowns <= serial.shutdowns
     }
 }
 
@@ -202,11 +207,12 @@ impl UpdateSearch<'_> {
         max_wave_size: Option<u32>,
         platform: Option<&DrainPlatform>,
     ) -> RollingUpdate {
-        let (candidates, are_fewest) = self.all_candidates(max_wave_size, platform);
+        let (candidates, are_fewest) = self.candidates(max_wave_size, platform);
         self.best(candidates, are_fewest)
     }
 
-    fn all_candidates(
+    /// The confirmed groupings. The flag is [`RollingUpdate::are_fewest`].
+    fn candidates(
         &mut self,
         max_wave_size: Option<u32>,
         platform: Option<&DrainPlatform>,
@@ -215,17 +221,6 @@ impl UpdateSearch<'_> {
             Some(0 | 1) => Vec::new(),
             _ => self.grouping.safe_groupings(),
         };
-        self.candidates(&safe_groupings, max_wave_size, platform)
-    }
-
-    /// Confirms the safe groupings whose largest wave has this size, or else builds another
-    /// grouping. The flag is [`RollingUpdate::are_fewest`].
-    fn candidates(
-        &self,
-        safe_groupings: &[Vec<Wave>],
-        size: Option<u32>,
-        platform: Option<&DrainPlatform>,
-    ) -> (Vec<Vec<Wave>>, bool) {
         let is_left_out = |wave: &Wave| match (&self.drained, &wave.hosts[..]) {
             (Some(drained), [host]) if !drained.contains(host) => {
                 wave.down.iter().any(|(_, reason)| *reason == ShutdownReason::NoRoom)
@@ -233,24 +228,31 @@ impl UpdateSearch<'_> {
             _ => false,
         };
         let confirm = |waves: Vec<Wave>| {
-            waves
-                .into_iter()
-                .filter(|wave| !is_left_out(wave))
-                .map(|wave| match platform {
-                    Some(platform) => platform.confirm(self.planner, wave, self.check),
-                    None => self.planner.confirm(wave, self.check),
-                })
-                .collect()
+            let waves = waves.into_iter().filter(|wave| !is_left_out(wave));
+            waves.map(|wave| self.confirm(wave, platform)).collect()
         };
-        let matching = safe_groupings
-            .iter()
-            .filter(|waves| size.is_none_or(|size| largest_wave_size(waves) == size));
-        let candidates: Vec<Vec<Wave>> = matching.cloned().map(confirm).collect();
+        let (groupings, are_fewest) = self.groupings(&safe_groupings, max_wave_size);
+        (groupings.into_iter().map(confirm).collect(), are_fewest)
+    }
+
+    /// The safe groupings whose largest wave has this size, or else another grouping. The flag is
+    /// [`RollingUpdate::are_fewest`].
+    fn groupings(&self, safe_groupings: &[Vec<Wave>], size: Option<u32>) -> (Vec<Vec<Wave>>, bool) {
+        let has_size =
+            |waves: &&Vec<Wave>| size.is_none_or(|size| largest_wave_size(waves) == size);
+        let matching = Vec::from_iter(safe_groupings.iter().filter(has_size).cloned());
         match size {
-            Some(size) if candidates.is_empty() => {
-                (vec![confirm(self.grouping.waves_of_at_most(size))], false)
+            Some(size) if matching.is_empty() => {
+                (vec![self.grouping.waves_of_at_most(size)], false)
             }
-            _ => (candidates, self.grouping.are_fewest),
+            _ => (matching, self.grouping.are_fewest),
+        }
+    }
+
+    fn confirm(&self, wave: Wave, platform: Option<&DrainPlatform>) -> Wave {
+        match platform {
+            Some(platform) => platform.confirm(self.planner, wave, self.check),
+            None => self.planner.confirm(wave, self.check),
         }
     }
 

@@ -8,7 +8,7 @@ pub(super) struct Deficits {
     lowest: i64,
     /// The VMs that bring every host to each level.
     sums: Vec<i64>,
-    /// For each level, a bit for each host that has at most so many VMs, by the rank of its name.
+    /// For each level, a bit for each host that has at most that many VMs, by the rank of its name.
     masks: Vec<u64>,
     words: usize,
 }

@@ -6,15 +6,23 @@
 use headroom_model::base::sorting::sort_by_key;
 use headroom_solver::cluster::{HostIndex, VmIndex};
 
-use super::{CountedRecovery, Overload, StartIndex};
+use super::{CountedRecovery, Overload, StartIndex, Tier};
 
 impl CountedRecovery<'_> {
     /// The restarting VMs in an order that aims at this overload.
     pub(in crate::scheduler) fn order_for(&self, overload: &Overload) -> Vec<VmIndex> {
+        let keys = |tier: &Tier| {
+            let nodes = (0..).map(HostIndex).zip(&self.layout.simulator.nodes);
+            Vec::from_iter(nodes.map(|(host, node)| {
+                let counts =
+                    if host == overload.host { &tier.min_counts } else { &tier.max_counts };
+                (counts[host] << 32) + (i64::from(node.name_rank) << 16) + i64::from(host.0)
+            }))
+        };
         let mut dealer = Dealer {
             recovery: self,
             target: overload.host,
-            received: vec![0; self.free.len()],
+            keys: self.tiers.iter().map(keys).collect(),
             taken: Vec::new(),
             order: Vec::new(),
             postponed: Vec::new(),
@@ -49,7 +57,8 @@ impl CountedRecovery<'_> {
 struct Dealer<'a> {
     recovery: &'a CountedRecovery<'a>,
     target: HostIndex,
-    received: Vec<i64>,
+    /// For each tier and host, the count in the high 32 bits, then the name's rank, and then the host.
+    keys: Vec<Vec<i64>>,
     /// The hosts that the members of each anti-affinity group have taken.
     taken: Vec<(u32, HostIndex)>,
     order: Vec<VmIndex>,
@@ -95,19 +104,14 @@ impl Dealer<'_> {
     /// The host that a start would get now.
     fn choice(&self, (class, _): StartIndex) -> Option<HostIndex> {
         let candidates = &self.recovery.classes[class].candidates;
-        let tier = &self.recovery.tiers[candidates.tier];
-        let is_open = |host: &HostIndex| {
-            candidates.rule.is_none_or(|rule| !self.taken.contains(&(rule, *host)))
+        let (hosts, keys) = (self.recovery.hosts(candidates).iter(), &self.keys[candidates.tier]);
+        let lowest = match candidates.rule {
+            Some(rule) => {
+                let open = hosts.filter(|host| !self.taken.contains(&(rule, **host)));
+                open.map(|host| keys[*host]).min()?
+            }
+            None => hosts.map(|host| keys[*host]).min()?,
         };
-        let nodes = &self.recovery.layout.simulator.nodes;
-        // A key has the count in its high 32 bits, then the name's rank, and then the host.
-        let key = |host: HostIndex| {
-            let counts = if host == self.target { &tier.min_counts } else { &tier.max_counts };
-            let count = counts[host] + self.received[host];
-            (count << 32) + (i64::from(nodes[host].name_rank) << 16) + i64::from(host.0)
-        };
-        let lowest =
-            self.recovery.hosts(candidates).iter().copied().filter(is_open).map(key).min()?;
         Some(HostIndex((lowest as u16).into()))
     }
 
@@ -116,14 +120,15 @@ impl Dealer<'_> {
         let (start, host) = (&class.starts[index.1], self.choice(index));
         self.order.push(start.vm);
         self.taken.extend(class.candidates.rule.zip(host));
-        if host == Some(self.target) {
+        let count = if host == Some(self.target) {
             self.postponed.extend(&start.followers);
-            self.received[self.target] += 1;
+            1
         } else {
             self.order.extend(&start.followers);
-            if let Some(host) = host {
-                self.received[host] += start.vm_count();
-            }
+            start.vm_count()
+        };
+        if let Some(host) = host {
+            self.keys.iter_mut().for_each(|keys| keys[host] += count << 32);
         }
     }
 }

@@ -82,7 +82,7 @@ impl Engine<'_> {
                 let mut counted = self.counted(model, failed, false)?;
                 if budget.spend(counted.steps()).is_none()
                     || counted.is_doubtful
-                    || !counted.worst_overloads(1).is_empty()
+                    || counted.has_overload()
                 {
                     return Some(false);
                 }

@@ -5,7 +5,6 @@
 //!
 //! Invariant: the order by name is always simulated, and only it counts against the check's budget.
 
-use headroom_model::base::sorting::sort_by_key;
 use headroom_solver::cluster::{Dimension, HostIndex, VmIndex};
 
 use super::{Engine, Judgment, SchedulerModel};
@@ -96,7 +95,7 @@ impl Engine<'_> {
             hosts.map(|host| layout.hard.on_host(host)[Dimension::Memory]).collect();
         for &(vm, host) in &prediction.restarts {
             if let Some(host) = host {
-                free[host] -= layout.restart_demand(vm)[Dimension::Memory];
+                free[host] -= layout.restart_memory()[vm.position()];
             }
         }
         let survivors = layout.hard.open_hosts().filter(|host| !prediction.failed.contains(host));
@@ -111,12 +110,18 @@ impl Engine<'_> {
         largest: i64,
     ) -> Option<Prediction> {
         let (layout, budget) = (&self.layout, &mut Budget::new(true));
-        let memory = |vm: &VmIndex| layout.restart_demand(*vm)[Dimension::Memory];
+        let memory = |vm: &VmIndex| layout.restart_memory()[vm.position()];
         let restarts =
             |vm: &VmIndex| layout.host_of(*vm).is_some_and(|host| failed.contains(&host));
         let mut order = self.unordered_vms(model, failed);
-        let mut starts = Vec::from_iter(order.extract_if(.., |vm| restarts(vm)));
-        sort_by_key(&mut starts, |vm| -memory(vm));
+        // Each entry has the negated memory in its high 64 bits, then the position, and then the VM.
+        let entry = |(vm, position): (VmIndex, i128)| {
+            (i128::from(-memory(&vm)) << 64) + (position << 32) + i128::from(vm.0)
+        };
+        let mut entries =
+            Vec::from_iter(order.extract_if(.., |vm| restarts(vm)).zip(0..).map(entry));
+        entries.sort_unstable();
+        let mut starts = Vec::from_iter(entries.into_iter().map(|entry| VmIndex(entry as u32)));
         if memory(starts.first()?) == memory(starts.last()?) {
             return None;
         }

@@ -26,6 +26,7 @@ use super::choices::Choices;
 use super::imported::{Entry, ImportedConfig};
 use super::rules::{ColocationSet, colocation_sets, renumbered};
 use super::shortcuts::Shortcuts;
+use super::turns::in_rank_order;
 use crate::scheduler::layout::Layout;
 use crate::scheduler::order::StartOrder;
 
@@ -38,7 +39,7 @@ const NO_RESOURCE: usize = usize::MAX;
 pub struct Cib<'a> {
     pub(super) imported: Option<&'a ImportedConfig>,
     pub(super) resources: Vec<Resource>,
-    /// The resource of each VM, or `NO_RESOURCE`. Empty in an imported or reordered configuration.
+    /// The resource of each VM, or `NO_RESOURCE`. Empty in an imported configuration.
     by_vm: Vec<usize>,
     /// In an imported cluster, each resource has a profile of its own.
     pub(super) profiles: Vec<Profile<'a>>,
@@ -179,35 +180,39 @@ impl<'a> Cib<'a> {
         sorted
     }
 
-    /// The resources of these VMs. `None` unless those are all resources of a configuration that is
-    /// derived from a plan.
-    pub(super) fn resources_in_order(&self, vms: &[VmIndex]) -> Option<Vec<usize>> {
+    /// The position of each resource in an order of VMs. `None` unless the order has all resources of
+    /// a configuration that is derived from a plan.
+    pub(super) fn ranks_in_order(&self, vms: &[VmIndex]) -> Option<Vec<u32>> {
         (!self.by_vm.is_empty()).then_some(())?;
-        let mut resources = Vec::from_iter(vms.iter().map(|vm| self.by_vm[*vm]));
-        if resources.len() > self.resources.len() {
-            resources.retain(|resource| *resource != NO_RESOURCE);
+        let (mut ranks, mut count) = (vec![0; self.resources.len()], 0);
+        for vm in vms {
+            if let Some(rank) = ranks.get_mut(self.by_vm[*vm]) {
+                *rank = count;
+                count += 1;
+            }
         }
-        let has_all = resources.len() == self.resources.len() && !resources.contains(&NO_RESOURCE);
-        has_all.then_some(resources)
+        (count as usize == ranks.len()).then_some(ranks)
     }
 
     /// This configuration in another order of all VMs that have a host and were not imported. One that is
     /// derived from a plan only renumbers its resources.
     pub fn reordered(&self, layout: &Layout<'a>, vms: &[VmIndex]) -> Cib<'a> {
-        let Some(old_indices) = self.resources_in_order(vms) else {
+        let Some(new_indices) = self.ranks_in_order(vms) else {
             return Cib::in_order(layout, &StartOrder::new(layout.cluster, vms.to_vec()));
         };
-        let mut new_indices = vec![0; old_indices.len()];
-        for (new, old) in old_indices.iter().enumerate() {
-            new_indices[*old] = new;
-        }
+        let old_indices = in_rank_order(&new_indices);
         let (mut profiles, sets) = (self.profiles.clone(), renumbered(&self.sets, &new_indices));
         for resource in profiles.iter_mut().filter_map(|profile| profile.sole_resource.as_mut()) {
-            *resource = new_indices[*resource];
+            *resource = new_indices[*resource] as usize;
         }
-        let resources =
-            (0..).zip(&old_indices).map(|(rank, old)| Resource { rank, ..self.resources[*old] });
-        let resources = Vec::from_iter(resources);
+        let mut by_vm = vec![NO_RESOURCE; self.by_vm.len()];
+        let mut resources = Vec::with_capacity(old_indices.len());
+        for (vm, rank) in vms.iter().zip(0..) {
+            if let Some(resource) = self.resources.get(self.by_vm[*vm]) {
+                by_vm[*vm] = resources.len();
+                resources.push(Resource { rank, ..*resource });
+            }
+        }
         let mut memberships = vec![None; profiles.len()];
         for (set_index, set) in sets.iter().enumerate().filter(|(_, set)| set.is_simple) {
             for (index, member) in set.members.iter().enumerate() {
@@ -224,6 +229,7 @@ impl<'a> Cib<'a> {
                 memberships,
             },
             resources,
+            by_vm,
             profiles,
             sets,
             demands: Rc::clone(&self.demands),

@@ -7,7 +7,7 @@
 //! Invariant: a start's candidates include every node that any order can give it, as long as running
 //! VMs make way only for a member of their own anti-affinity rule.
 
-use headroom_solver::cluster::{Dimension, FreeCapacity, HostIndex, VmIndex};
+use headroom_solver::cluster::{FreeCapacity, HostIndex, VmIndex};
 
 use super::cib::{Cib, Profile};
 use super::settings::Settings;
@@ -36,18 +36,22 @@ impl Cib<'_> {
                 continue;
             }
             let tier = tier_of(&priorities, profile);
-            for vm in
-                self.by_profile[index].iter().filter_map(|resource| self.resources[*resource].vm)
-            {
-                let candidates =
-                    Candidates { tier, max_closed: min_closed, ..Candidates::default() };
+            let candidates =
+                || Candidates { tier, max_closed: min_closed, ..Candidates::default() };
+            let start = |vm| Start { vm, followers: Vec::new(), memory: memory(layout, vm) };
+            let vms =
+                self.by_profile[index].iter().filter_map(|resource| self.resources[*resource].vm);
+            if profile.sole_resource.is_none() && !profile.has_owners() {
+                counted.add_all(vms.map(start).collect(), candidates());
+                continue;
+            }
+            for vm in vms {
                 if profile.sole_resource.is_some() {
-                    self.add_colocated(&mut counted, layout, &state, (vm, index), candidates);
-                    continue;
+                    self.add_colocated(&mut counted, layout, &state, (vm, index), candidates());
+                } else {
+                    let hosts = Some(owners(layout, &state, vm, settings));
+                    counted.add(start(vm), Candidates { hosts, ..candidates() });
                 }
-                let hosts = profile.has_owners().then(|| owners(layout, &state, vm, settings));
-                let start = Start { vm, followers: Vec::new(), memory: memory(layout, vm) };
-                counted.add(start, Candidates { hosts, ..candidates });
             }
         }
         counted
@@ -152,7 +156,7 @@ fn tier_of(priorities: &[i64], profile: &Profile) -> usize {
 }
 
 fn memory(layout: &Layout, vm: VmIndex) -> i64 {
-    layout.restart_demand(vm)[Dimension::Memory]
+    layout.restart_memory()[vm.position()]
 }
 
 /// The memory of a VM and of those that must share its host.

@@ -92,7 +92,8 @@ pub fn simulate_in<'a>(
     settings: Settings,
     budget: &mut Budget,
 ) -> Option<Prediction> {
-    let Some(turns) = Turns::new(cib, order, settings.strategy) else {
+    let nodes = layout.hard.open_hosts().filter(|host| !failed.contains(host)).count();
+    let Some((turns, settings)) = Turns::new(cib, order, settings, nodes) else {
         return simulate(layout, &cib.reordered(layout, order), failed, settings, budget);
     };
     let choices = &mut Choices::default();

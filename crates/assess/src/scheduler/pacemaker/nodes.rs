@@ -22,7 +22,7 @@ use super::transition::Transition;
 impl Transition<'_> {
     /// The free capacity of a node by attribute. The slice continues with the following nodes.
     #[inline]
-    fn free(&self, host: HostIndex) -> &[i64] {
+    pub(super) fn free(&self, host: HostIndex) -> &[i64] {
         &self.free[host.position() * self.cib.attribute_count..]
     }
 
@@ -111,10 +111,10 @@ impl Transition<'_> {
         home: Option<HostIndex>,
         avoided: &[HostIndex],
     ) -> Option<HostIndex> {
-        // Try the cached ranking first. It ignores `home`, so it applies only if that is not up.
+        // Try the cached ranking first. It ignores `home`, so it applies only if that is down or full.
         if let (Strategy::Balanced, [attribute]) =
             (self.settings.strategy, &self.cib.compared_attributes[..])
-            && !home.is_some_and(|home| self.host_state.is_open(home))
+            && !home.is_some_and(|home| self.host_state.is_open(home) && self.fits(demand, home))
             && let Some(host) = self.best_balanced_node(*attribute)
         {
             if self.fits(demand, host) && !avoided.contains(&host) {
@@ -138,7 +138,14 @@ impl Transition<'_> {
         let by_count =
             |host: HostIndex| 2 * counts[host.position()] + u64::from(Some(host) != home);
         match (self.settings.strategy, &self.cib.compared_attributes[..]) {
-            (Strategy::Minimal, _) => self.min_node_by_key(|_| (), is_usable),
+            (Strategy::Minimal, _) => {
+                // Most nodes are full, which their first attribute shows quickly.
+                let needed = demand.first().copied().unwrap_or(0);
+                let may_fit =
+                    |host: &HostIndex| needed <= 0 || needed <= free[host.position() * stride];
+                let mut nodes = self.cib.nodes_by_name.iter().copied().filter(may_fit);
+                nodes.find(|host| self.host_state.is_open(*host) && is_usable(host))
+            }
             (Strategy::Balanced, [attribute]) => self.min_node_by_key(
                 |host| (-free[host.position() * stride + attribute], by_count(host)),
                 is_usable,
@@ -181,21 +188,16 @@ impl Transition<'_> {
         self.choices.pick(&winners)
     }
 
-    /// All nodes, from the best to those that are down.
+    /// All nodes before any assignment, from the best to those that are down.
     pub(super) fn sorted_nodes(&self) -> Vec<HostIndex> {
-        if self.settings.strategy != Strategy::Balanced || self.cib.compared_attributes.len() == 1 {
-            // This order is transitive, and nodes of one size are already in it.
-            let mut nodes = self.cib.nodes_by_name.clone();
-            let down = Vec::from_iter(nodes.extract_if(.., |host| !self.host_state.is_open(*host)));
-            if [&nodes, &down]
-                .iter()
-                .all(|part| part.is_sorted_by(|a, b| self.compare(*a, *b, None).is_le()))
-            {
-                nodes.extend(down);
-                return nodes;
-            }
-        }
         let mut nodes = self.cib.nodes_by_name.clone();
+        let next_nodes = self.free.get(self.cib.attribute_count..).unwrap_or_default();
+        if self.settings.strategy != Strategy::Balanced || self.free.starts_with(next_nodes) {
+            // Only the names differ.
+            let down = Vec::from_iter(nodes.extract_if(.., |host| !self.host_state.is_open(*host)));
+            nodes.extend(down);
+            return nodes;
+        }
         self.merge_sort(&mut nodes, &mut Vec::with_capacity(self.counts.len()));
         nodes
     }

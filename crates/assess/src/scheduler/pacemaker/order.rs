@@ -8,7 +8,7 @@
 //! Invariant: resources with equal keys keep their order in the configuration. They are assigned in
 //! one step only if all of them stay on the same node and fit there together.
 
-use std::cmp::Ordering;
+use std::cmp::Reverse;
 
 use headroom_model::base::sorting::{sort_by, sort_by_key};
 use headroom_model::model::pacemaker::INFINITY;
@@ -69,13 +69,10 @@ impl SortKeys {
         self.prefixes.push((-prefix << PROFILE_BITS) + self.prefixes.len() as i128);
     }
 
+    /// The values of a key that its prefix does not contain.
     #[inline]
-    fn compare(&self, a: usize, b: usize) -> Ordering {
-        self.get(a).cmp(self.get(b))
-    }
-
-    fn get(&self, profile: usize) -> &[i64] {
-        &self.values[self.starts[profile]..self.starts[profile + 1]]
+    fn suffix(&self, profile: usize) -> &[i64] {
+        &self.values[self.starts[profile] + 2..self.starts[profile + 1]]
     }
 }
 
@@ -88,17 +85,22 @@ impl Transition<'_> {
         let mut keys = self.sort_keys()?;
         let mut prefixes = std::mem::take(&mut keys.prefixes);
         prefixes.sort_unstable();
-        let (mut profiles, mut resources) = (Vec::new(), Vec::new());
+        let (mut profiles, mut suffixes, mut resources) = (Vec::new(), Vec::new(), Vec::new());
         for alike in prefixes.chunk_by(|a, b| a >> PROFILE_BITS == b >> PROFILE_BITS) {
             profiles.clear();
             profiles.extend(alike.iter().map(|prefix| *prefix as usize % (1 << PROFILE_BITS)));
             if self.keep_in_place(&profiles).is_some() {
                 continue;
             }
-            sort_by(&mut profiles, |a, b| keys.compare(*b, *a));
-            for tied in profiles.chunk_by(|a, b| keys.compare(*a, *b).is_eq()) {
-                if tied.len() == profiles.len() || self.keep_in_place(tied).is_none() {
-                    self.assign_tied(tied, &mut resources)?;
+            suffixes.clear();
+            suffixes
+                .extend(profiles.iter().map(|profile| (Reverse(keys.suffix(*profile)), *profile)));
+            sort_by(&mut suffixes, |a, b| a.0.cmp(&b.0));
+            for tied in suffixes.chunk_by(|a, b| a.0.cmp(&b.0).is_eq()) {
+                profiles.clear();
+                profiles.extend(tied.iter().map(|(_, profile)| profile));
+                if tied.len() == alike.len() || self.keep_in_place(&profiles).is_none() {
+                    self.assign_tied(&profiles, &mut resources)?;
                 }
             }
         }
@@ -116,8 +118,11 @@ impl Transition<'_> {
         }
         let home = |resource: &usize| cib.shortcuts.unconstrained.get(*resource);
         for neighbors in resources.chunk_by(|a, b| home(a) == home(b)) {
-            if self.keep_unconstrained(neighbors).is_none() {
-                self.assign_each(neighbors)?;
+            match home(&neighbors[0]) {
+                Some(Some(home)) if self.host_state.is_open(*home) => {
+                    self.keep_or_displace(neighbors, *home)?;
+                }
+                _ => self.assign_each(neighbors)?,
             }
         }
         Some(())
@@ -129,24 +134,33 @@ impl Transition<'_> {
             if self.restarts_anywhere(resource) {
                 let host = self.best_fitting_node(self.cib.demand(resource, true), None, &[]);
                 self.restart(resource, host)?;
-            } else if resources.len() == 1 || self.keep_unconstrained(&[resource]).is_none() {
+            } else {
                 self.assign(resource, 0)?;
             }
         }
         Some(())
     }
 
-    /// Like [`Transition::keep_in_place`], for resources that have the same entry in
-    /// `Shortcuts::unconstrained`.
-    #[inline]
-    fn keep_unconstrained(&mut self, resources: &[usize]) -> Option<()> {
-        let home = (*self.cib.shortcuts.unconstrained.get(*resources.first()?)?)?;
-        self.host_state.is_open(home).then_some(())?;
-        let mut total = Size::ZERO;
-        for resource in resources {
-            total += Size(self.cib.demand(*resource, false).try_into().ok()?);
+    /// The same for unconstrained resources that run on `home`. Each stays there if it fits.
+    fn keep_or_displace(&mut self, resources: &[usize], home: HostIndex) -> Option<()> {
+        let as_size = |amounts: &[i64]| amounts.first_chunk().copied().map(Size);
+        let mut rest = resources;
+        loop {
+            let limit = Size(as_size(self.free(home))?.0.map(|free| free.max(0)));
+            let (mut kept, mut count) = (Size::ZERO, 0);
+            for resource in rest {
+                let mut total = as_size(self.cib.demand(*resource, false))?;
+                total += kept;
+                if !total.fits(&limit) {
+                    break;
+                }
+                (kept, count) = (total, count + 1);
+            }
+            self.consume(&kept.0, home, count as u32);
+            let Some((displaced, others)) = rest[count..].split_first() else { return Some(()) };
+            self.assign(*displaced, 0)?;
+            rest = others;
         }
-        self.fits(&total.0, home).then(|| self.consume(&total.0, home, resources.len() as u32))
     }
 
     /// Whether a resource has lost its node, and has no constraints or preferences.

@@ -93,10 +93,10 @@ pub(super) fn colocation_sets(
 }
 
 /// The same sets after each resource has got a new index.
-pub(super) fn renumbered(sets: &[ColocationSet], new_indices: &[usize]) -> Vec<ColocationSet> {
+pub(super) fn renumbered(sets: &[ColocationSet], new_indices: &[u32]) -> Vec<ColocationSet> {
     let mut sets = sets.to_vec();
     for set in &mut sets {
-        set.members.iter_mut().for_each(|member| *member = new_indices[*member]);
+        set.members.iter_mut().for_each(|member| *member = new_indices[*member] as usize);
         set.members.sort_unstable();
     }
     sort(&mut sets);

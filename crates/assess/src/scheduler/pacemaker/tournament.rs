@@ -4,7 +4,7 @@
 //! the lowest key.
 
 /// With more changed keys than this, building the tree again is faster than updating it.
-const MAX_CHANGES: usize = 8;
+const MAX_CHANGES: usize = 16;
 
 /// Tracks the minimum of a fixed number of keys.
 #[derive(Default)]

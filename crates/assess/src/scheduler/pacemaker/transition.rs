@@ -152,6 +152,7 @@ impl<'a> Transition<'a> {
     }
 
     /// Whether the profile's possible owners permit this host.
+    #[inline]
     pub(super) fn is_allowed(&self, profile: &Profile, host: HostIndex) -> bool {
         if profile.allowed.is_none() || self.cib.unrestricted.contains(&host) {
             return true;

@@ -1,13 +1,12 @@
 //! Another start order for a configuration that is derived from a plan. It is far cheaper than
 //! [`Cib::reordered`], and gives the same predictions.
 //!
-//! Invariant: the resources with colocations keep their order among themselves, because it gives the
-//! colocations their directions.
+//! Invariant: each colocation has the direction that the order gives it.
 
 use headroom_solver::cluster::VmIndex;
 
 use super::cib::Cib;
-use super::settings::Strategy;
+use super::settings::{Settings, Strategy};
 
 /// When each resource has its turn.
 pub(super) enum Turns {
@@ -20,20 +19,46 @@ pub(super) enum Turns {
 }
 
 impl Turns {
-    /// The turns for an order of all VMs that have a host. `None` if the configuration must be reordered.
-    pub(super) fn new(cib: &Cib, vms: &[VmIndex], strategy: Strategy) -> Option<Turns> {
-        let resources = cib.resources_in_order(vms)?;
-        if !cib.sets.is_empty() {
-            let is_colocated = |resource: &&usize| cib.profile(**resource).sole_resource.is_some();
-            resources.iter().filter(is_colocated).is_sorted().then_some(())?;
+    /// The turns for an order of all VMs that have a host, and the settings that go with them while
+    /// this many nodes are up. `None` if the configuration must be reordered.
+    pub(super) fn new(
+        cib: &Cib,
+        vms: &[VmIndex],
+        settings: Settings,
+        nodes: usize,
+    ) -> Option<(Turns, Settings)> {
+        let ranks = cib.ranks_in_order(vms)?;
+        let settings = Settings { reversed: directions(cib, &ranks, settings, nodes)?, ..settings };
+        if settings.strategy != Strategy::Default {
+            return Some((Turns::Ranked(ranks), settings));
         }
-        if strategy == Strategy::Default {
-            return Some(Turns::Listed(cib.by_priority(resources)));
-        }
-        let mut ranks = vec![0; resources.len()];
-        for (resource, rank) in resources.into_iter().zip(0..) {
-            ranks[resource] = rank;
-        }
-        Some(Turns::Ranked(ranks))
+        Some((Turns::Listed(cib.by_priority(in_rank_order(&ranks))), settings))
     }
+}
+
+/// The resources by their ranks.
+pub(super) fn in_rank_order(ranks: &[u32]) -> Vec<usize> {
+    let mut resources = vec![0; ranks.len()];
+    for (resource, rank) in ranks.iter().enumerate() {
+        resources[*rank as usize] = resource;
+    }
+    resources
+}
+
+/// [`Settings::reversed`] for these ranks. Only a simple set can change its direction.
+fn directions(cib: &Cib, ranks: &[u32], settings: Settings, nodes: usize) -> Option<u64> {
+    let rank = |resource: &usize| ranks[*resource];
+    let mut members = Vec::from_iter(cib.sets.iter().flat_map(|set| &set.members).copied());
+    members.sort_unstable();
+    if members.iter().is_sorted_by_key(rank) {
+        return Some(settings.reversed);
+    }
+    (settings.reversed == 0).then_some(())?;
+    cib.sets.iter().zip(0..).try_fold(0, |reversed, (set, index)| {
+        let bit = 1_u64.checked_shl(index).filter(|_| set.has_closed_form(nodes))?;
+        if set.members.iter().is_sorted_by_key(rank) {
+            return Some(reversed);
+        }
+        set.members.iter().rev().is_sorted_by_key(rank).then_some(reversed | bit)
+    })
 }

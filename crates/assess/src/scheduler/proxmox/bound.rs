@@ -74,15 +74,20 @@ pub(super) fn by_shares(
         }
         let free = layout.hard.on_host(host)[Dimension::Memory] as f64;
         let received = (free - demands.max).max(0.0) * configured_per_demand.min;
-        let cpu_share =
-            (usage[host].cpus as f64 + received * cpus_per_kib.min) / f64::from(node.cpus);
+        let host_cpus = usage[host].cpus as f64 + (received * cpus_per_kib.min - MIN_SHARE).ceil();
         let memory_share = (usage[host].memory as f64 + received) / node.installed as f64;
-        let by_cpu = (cpu_share - MIN_SHARE) * f64::from(rival.cpus) - usage[other].cpus as f64;
+        let caught_up = if rival.cpus == node.cpus {
+            // Equal numbers of vCPUs give exactly the same CPU costs, so memory still decides.
+            host_cpus + 1.0
+        } else {
+            (host_cpus / f64::from(node.cpus) - MIN_SHARE) * f64::from(rival.cpus)
+        };
+        let by_cpu = caught_up - usage[other].cpus as f64;
         let by_memory =
             (memory_share - margin) * rival.installed as f64 - usage[other].memory as f64;
         by_cpu.min(by_memory * cpus_per_kib.min) as i64
     };
-    balance.by_load(displaced_cpus, &needed_cpus)
+    balance.by_load(&|vm| guest(vm).vcpus.into(), &needed_cpus)
 }
 
 /// The extremes of some values that are not negative.

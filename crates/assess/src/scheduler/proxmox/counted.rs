@@ -21,8 +21,9 @@ impl Manager {
         let (mut counted, mut recovery) =
             (CountedRecovery::new(layout, failed), Recovery::new(self, layout, failed));
         let mut counts: Vec<i64> = self.usage.iter().map(|usage| usage.guests.into()).collect();
-        let mut waiting = Vec::new();
-        for vm in self.recovery_order(layout, failed, 0) {
+        let order = self.recovery_order(layout, failed, 0);
+        let mut waiting = Vec::with_capacity(order.len());
+        for vm in order {
             if !layout.simulator.has_known_turn(vm) {
                 waiting.push(vm);
                 continue;
@@ -30,17 +31,15 @@ impl Manager {
             counted.is_complete = false;
             if let Some(host) = recovery.start(vm) {
                 counts[host] += 1;
-                counted.free[host] -= memory(layout, vm);
+                counted.free[host] -= self.memory(layout, vm);
             }
         }
         counted.tiers.push(Tier { min_counts: counts.clone(), max_counts: counts });
+        let unconstrained = waiting.extract_if(.., |vm| self.is_unconstrained(layout, *vm));
+        let start = |vm| Start { vm, followers: Vec::new(), memory: self.memory(layout, vm) };
+        counted.add_all(unconstrained.map(start).collect(), Candidates::default());
         let rivals = Rivals::new(layout, &waiting);
         for &vm in &waiting {
-            if self.is_unconstrained(layout, vm) {
-                let start = Start { vm, followers: Vec::new(), memory: memory(layout, vm) };
-                counted.add(start, Candidates::default());
-                continue;
-            }
             let group = self.rules.group(layout, &vm);
             let members: Vec<VmIndex> =
                 waiting.iter().copied().filter(|other| group.contains(other)).collect();
@@ -50,11 +49,11 @@ impl Manager {
         }
         counted
     }
-}
 
-/// A stopped guest takes no memory.
-fn memory(layout: &Layout, vm: VmIndex) -> i64 {
-    layout.cluster.vms[vm].unit.map_or(0, |_| layout.restart_demand(vm)[Dimension::Memory])
+    /// A stopped guest takes no memory.
+    fn memory(&self, layout: &Layout, vm: VmIndex) -> i64 {
+        if self.guests[vm].has_unit { layout.restart_memory()[vm.position()] } else { 0 }
+    }
 }
 
 /// The waiting guests that can rule out a node for one another.
@@ -134,7 +133,7 @@ fn add_constrained(
         // Only a simulation shows whether an affinity group is split.
         counted.is_complete &= layout.simulator.guest(vm).affinity_group.is_none();
     }
-    let memory = members.iter().map(|vm| memory(layout, *vm)).sum();
+    let memory = members.iter().map(|vm| recovery.manager.memory(layout, *vm)).sum();
     let start = Start { vm: members[0], followers: members[1..].to_vec(), memory };
     counted.add(start, Candidates { hosts: Some(hosts), ..candidates });
 }

@@ -7,8 +7,8 @@
 
 use headroom_model::base::sorting::sort_by_key;
 
-use crate::scheduler::simulator::{Guest, Node};
-use crate::scheduler::topsis::{Alternative, Ranking};
+use crate::scheduler::simulator::Node;
+use crate::scheduler::topsis::{Alternative, Pair, Ranking};
 
 /// The usage of one node. Memory is in KiB.
 #[derive(Debug, Clone, Copy, Default)]
@@ -40,7 +40,7 @@ impl Usage {
 /// The loads of the online nodes during a recovery.
 pub(super) enum Loads {
     /// The number of guests and the name's rank of each node. No node has fewer than `fewest` guests, and
-    /// `waiting` has the positions of those that had so many, the last name first. `by_name` has all positions.
+    /// `waiting` has the positions of those that had that many, the last name first. `by_name` has all positions.
     Guests { nodes: Vec<(u32, u32)>, fewest: u32, waiting: Vec<usize>, by_name: Vec<usize> },
     /// The CPU and memory shares, for ranking by TOPSIS.
     Shares(Ranking),
@@ -64,10 +64,10 @@ impl Loads {
         Loads::Shares(Ranking::new(alternatives.collect()))
     }
 
-    /// Adds a guest to the best of the nodes at these positions, and returns its position.
+    /// Adds a guest of this size to the best of the nodes at these positions, and returns its position.
     pub(super) fn assign(
         &mut self,
-        guest: &Guest,
+        size: Pair,
         candidates: impl Iterator<Item = usize> + Clone,
     ) -> Option<usize> {
         match self {
@@ -90,10 +90,7 @@ impl Loads {
                 nodes[chosen].0 += 1;
                 Some(chosen)
             }
-            Loads::Shares(nodes) => {
-                let size = [guest.vcpus.into(), guest.configured as f64];
-                nodes.assign(size, candidates)
-            }
+            Loads::Shares(nodes) => nodes.assign(size, candidates),
         }
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! It changes one or two VMs at a time at random, and undoes the change unless the faults grow by less
 //! than a random allowance. With a limit on the number of moves, a new move replaces an earlier one.
-//! Each time a placement passes, the limit drops by one.
+//! Each time a placement passes, the limit drops by one, or by more if the list of moves is very long.
 //!
 //! Invariant: every placement that it visits has the capacity with all hosts up, and obeys the rules.
 
@@ -29,6 +29,11 @@ const MAX_PATIENT_MOVES: usize = 12;
 /// A longer list of moves gets a second attempt at each number.
 const MAX_MOVES_FOR_ONE_ATTEMPT: usize = 8;
 
+/// Ordering the moves for each shorter list is slow beyond this many. The limit then also drops by a
+/// part of the excess.
+const MAX_MOVES_FOR_SINGLE_STEPS: usize = 1_024;
+const EXCESS_DIVISOR: usize = 4;
+
 /// The random hosts among which a destination is chosen.
 const DESTINATION_SAMPLES: usize = 4;
 
@@ -54,13 +59,16 @@ pub(super) fn find(run: &mut Run, start: &Placement, max_moves: usize) -> Option
 /// Replaces a passing placement with ones that take ever fewer moves.
 pub(super) fn shorten(run: &mut Run, mut best: Passing) -> Passing {
     let (mut annealer, mut has_failed) = (Annealer::new(run, &best.placement), false);
+    let mut max_stride = usize::MAX;
     // The first stage of the search has tried single moves.
     while annealer.moved.len() > 2 && run.has_steps() {
-        let max_moves = annealer.moved.len() - 1;
+        let excess = annealer.moved.len().saturating_sub(MAX_MOVES_FOR_SINGLE_STEPS);
+        let stride = max_stride.min(1 + excess / EXCESS_DIVISOR);
+        let max_moves = annealer.moved.len() - stride;
         let patience = PATIENCE_PER_MOVE * max_moves.min(MAX_PATIENT_MOVES) as u64;
         annealer.lowest = i64::MAX;
-        match annealer
-            .undo_cheapest_move(run)
+        match (0..stride)
+            .try_for_each(|_| annealer.undo_cheapest_move(run))
             .and_then(|()| annealer.solve(run, max_moves, patience))
         {
             Some(found) => (best, has_failed) = (found, false),
@@ -68,7 +76,7 @@ pub(super) fn shorten(run: &mut Run, mut best: Passing) -> Passing {
             None => {
                 annealer =
                     Annealer { random: annealer.random, ..Annealer::new(run, &best.placement) };
-                has_failed = true;
+                (has_failed, max_stride) = (stride == 1, stride.div_ceil(4));
             }
         }
     }

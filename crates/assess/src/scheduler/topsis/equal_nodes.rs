@@ -22,13 +22,18 @@ const LANES: usize = 4;
 /// The share of the entries that fill up the last lanes. It is never the best.
 const PADDING: f64 = 1e100;
 
-/// The bits of a distance that hold the position of its node.
+/// The bits of a distance that hold the rank of its node's name.
 const TAG: u64 = 0x3ff;
 
 /// The shares of nodes of one size, with their statistics.
 pub(super) struct EqualNodes {
     /// The CPU shares and the memory shares.
     shares: [Vec<f64>; 2],
+    name_ranks: Vec<u64>,
+    /// The position of each node, by the rank of its name.
+    positions: Vec<usize>,
+    /// The [`tagged`] distances for the VM that was ranked last. They are infinite except for candidates.
+    distances: Vec<f64>,
     squares: Pair,
     lowest: Pair,
     highest: Pair,
@@ -40,11 +45,20 @@ impl EqualNodes {
     /// Returns `None` unless there are many nodes, and all have the same size.
     pub(super) fn new(nodes: &[Alternative]) -> Option<EqualNodes> {
         let size = nodes.get(MIN_NODES - 1)?.size;
-        (nodes.len() <= TAG as usize && nodes.iter().all(|node| node.size == size)).then_some(())?;
+        let last_rank = nodes.iter().map(|node| node.name_rank).max()?;
+        (u64::from(last_rank) <= TAG && nodes.iter().all(|node| node.size == size)).then_some(())?;
         let of = |resource: usize| nodes.iter().map(move |node| node.share[resource]);
         let length = nodes.len().next_multiple_of(LANES);
         let padded = |resource| of(resource).chain(std::iter::repeat(PADDING)).take(length);
+        let (mut name_ranks, mut positions) = (vec![0; length], vec![0; last_rank as usize + 1]);
+        for (position, node) in nodes.iter().enumerate() {
+            name_ranks[position] = node.name_rank.into();
+            positions[node.name_rank as usize] = position;
+        }
         Some(EqualNodes {
+            name_ranks,
+            positions,
+            distances: vec![0.0; length],
             shares: [0, 1].map(|resource| padded(resource).collect()),
             squares: pair_from_fn(|resource| of(resource).map(|share| share * share).sum()),
             lowest: pair_from_fn(|resource| of(resource).fold(f64::INFINITY, fast_min)),
@@ -66,61 +80,70 @@ impl EqualNodes {
         }
     }
 
-    /// The best candidate, or `None` if another is too close to tell.
+    /// The best of the `node_count` nodes that are candidates, or `None` if another is too close to tell.
     pub(super) fn clear_winner(
-        &self,
-        nodes: &[Alternative],
+        &mut self,
+        node_count: usize,
         vm: Pair,
-        candidates: impl Iterator<Item = usize> + Clone,
+        candidates: impl Iterator<Item = usize>,
     ) -> Option<usize> {
         let estimate = Estimate::new(self, vm);
-        let distance = |index: usize| estimate.squared_distance(nodes[index].share);
-        let [nearest, second] = if candidates.size_hint().0 == nodes.len() {
-            self.nearest_two(&estimate)
+        let nearest = if candidates.size_hint().0 == node_count {
+            self.measure_all(&estimate)
         } else {
-            let tagged = candidates.clone().map(|index| tagged(distance(index), index as u64));
-            tagged.fold([f64::INFINITY; 2], lowest_two)
-        };
-        let mut winner = nearest.is_finite().then(|| (nearest.to_bits() & TAG) as usize)?;
-        let cutoff = estimate.cutoff(nodes[winner].share)?;
-        if second > cutoff {
-            return Some(winner);
-        }
-        for index in candidates.filter(|index| distance(*index) <= cutoff) {
-            (nodes[index].used == nodes[winner].used).then_some(())?;
-            winner = if nodes[index].name_rank < nodes[winner].name_rank { index } else { winner };
-        }
-        Some(winner)
-    }
-
-    /// The two lowest [`tagged`] distances of all nodes.
-    #[inline(always)]
-    fn nearest_two(&self, estimate: &Estimate) -> [f64; 2] {
-        let [cpu, memory] = [0, 1].map(|resource| self.shares[resource].as_chunks::<LANES>().0);
-        let [mut nearest, mut second] = [[f64::INFINITY; LANES]; 2];
-        let mut positions: [u64; LANES] = std::array::from_fn(|lane| lane as u64);
-        for (cpu, memory) in cpu.iter().zip(memory) {
-            for lane in 0..LANES {
-                let distance = estimate.squared_distance([cpu[lane], memory[lane]]);
-                [nearest[lane], second[lane]] =
-                    lowest_two([nearest[lane], second[lane]], tagged(distance, positions[lane]));
-                positions[lane] += LANES as u64;
+            self.distances.fill(f64::INFINITY);
+            for position in candidates {
+                let distance = estimate.squared_distance(self.share(position));
+                self.distances[position] = tagged(distance, self.name_ranks[position]);
             }
+            minimum(&self.distances)
+        };
+        let rank = nearest.is_finite().then(|| nearest.to_bits() & TAG)?;
+        let winner = self.positions[rank as usize];
+        let share = self.share(winner);
+        (!self.has_rival(share, estimate.cutoff(share)?)).then_some(winner)
+    }
+
+    #[inline(always)]
+    fn share(&self, position: usize) -> Pair {
+        pair_from_fn(|resource| self.shares[resource][position])
+    }
+
+    /// Sets the distances of all nodes, and returns the lowest.
+    #[inline(always)]
+    fn measure_all(&mut self, estimate: &Estimate) -> f64 {
+        let [cpu, memory] = [0, 1].map(|resource| self.shares[resource].as_chunks::<LANES>().0);
+        let nodes = cpu.iter().zip(memory).zip(self.name_ranks.as_chunks::<LANES>().0);
+        let mut nearest = [f64::INFINITY; LANES];
+        for (((cpu, memory), ranks), distances) in nodes.zip(self.distances.as_chunks_mut().0) {
+            *distances = std::array::from_fn::<_, LANES, _>(|lane| {
+                tagged(estimate.squared_distance([cpu[lane], memory[lane]]), ranks[lane])
+            });
+            nearest = std::array::from_fn(|lane| fast_min(distances[lane], nearest[lane]));
         }
-        let [lowest, next] = nearest.into_iter().fold([f64::INFINITY; 2], lowest_two);
-        [lowest, fast_min(next, minimum(&second))]
+        minimum(&nearest)
+    }
+
+    /// Whether a candidate with other shares than these is within a distance. Those with the same
+    /// shares have the same score, and lose by their names.
+    #[inline(always)]
+    fn has_rival(&self, share: Pair, cutoff: f64) -> bool {
+        let nodes = self.shares[0].iter().zip(&self.shares[1]).zip(&self.distances);
+        nodes.fold(false, |has_rival, ((cpu, memory), distance)| {
+            has_rival | (*distance <= cutoff) & ((*cpu != share[0]) | (*memory != share[1]))
+        })
     }
 }
 
-/// A distance with a position in its lowest bits. That changes it by far less than [`MIN_LEAD`].
+/// A distance with a name's rank in its lowest bits. That changes it by far less than [`MIN_LEAD`].
 #[inline(always)]
-fn tagged(distance: f64, position: u64) -> f64 {
-    f64::from_bits(distance.to_bits() & !TAG | position)
+fn tagged(distance: f64, name_rank: u64) -> f64 {
+    f64::from_bits(distance.to_bits() & !TAG | name_rank)
 }
 
 #[inline(always)]
-fn lowest_two([lowest, second]: [f64; 2], value: f64) -> [f64; 2] {
-    [fast_min(lowest, value), fast_min(second, fast_max(lowest, value))]
+fn squared_length([cpu, memory]: Pair) -> f64 {
+    cpu * cpu + memory * memory
 }
 
 #[inline(always)]
@@ -141,10 +164,10 @@ struct Estimate {
     /// The weighted cost of a unit of share.
     mean_slope: Pair,
     peak_slope: Pair,
-    /// A true squared distance to the best mean costs is at most this multiple of its estimate.
-    mean_error: f64,
-    /// The same for the peak costs.
-    peak_error: f64,
+    /// A true distance to the best mean cost is at most this multiple of its estimate.
+    mean_error: Pair,
+    /// The same for the peak cost.
+    peak_error: Pair,
 }
 
 impl Estimate {
@@ -162,9 +185,6 @@ impl Estimate {
             fast_max(highest[resource], lowest[resource] + added[resource])
         });
         let peak_scale = pair_from_fn(|resource| 1.0 / (1.0 + highest[resource] + added[resource]));
-        // The slope and the norm each miss by at most the ratio of the means.
-        let mean_error = pair_from_fn(|resource| worst_square[resource] / best_square[resource]);
-        let peak_error = pair_from_fn(|resource| 1.0 + added[resource]);
         Estimate {
             lowest,
             highest,
@@ -175,14 +195,15 @@ impl Estimate {
                     / (worst_mean + worst_square[resource])
             }),
             peak_slope: pair_from_fn(|resource| PEAK_WEIGHTS[resource] * peak_scale[resource]),
-            mean_error: fast_max(mean_error[0], mean_error[1]).powi(2),
-            peak_error: fast_max(peak_error[0], peak_error[1]).powi(2),
+            // The slope and the norm each miss by at most the ratio of the means.
+            mean_error: pair_from_fn(|resource| worst_square[resource] / best_square[resource]),
+            peak_error: pair_from_fn(|resource| 1.0 + added[resource]),
         }
     }
 
-    /// The squared distances to the best mean costs and to the best peak costs.
+    /// The distances to the best mean costs and to the best peak costs.
     #[inline(always)]
-    fn terms(&self, share: Pair) -> [f64; 2] {
+    fn terms(&self, share: Pair) -> [Pair; 2] {
         let means = pair_from_fn(|resource| {
             self.mean_slope[resource] * (share[resource] - self.lowest[resource])
         });
@@ -190,20 +211,22 @@ impl Estimate {
             let excess = fast_max(0.0, share[resource] - self.peak_threshold[resource]);
             self.peak_slope[resource] * excess
         });
-        [means, peaks].map(|[cpu, memory]| cpu * cpu + memory * memory)
+        [means, peaks]
     }
 
     #[inline(always)]
     fn squared_distance(&self, share: Pair) -> f64 {
-        let [mean, peak] = self.terms(share);
-        mean + peak
+        let [means, peaks] = self.terms(share);
+        squared_length(means) + squared_length(peaks)
     }
 
     /// The squared distance beyond which every node loses to one with this share.
     #[inline(always)]
     fn cutoff(&self, share: Pair) -> Option<f64> {
-        let [mean, peak] = self.terms(share);
-        let at_most = (mean * self.mean_error + peak * self.peak_error).sqrt();
+        let [means, peaks] = self.terms(share);
+        let means = pair_from_fn(|resource| means[resource] * self.mean_error[resource]);
+        let peaks = pair_from_fn(|resource| peaks[resource] * self.peak_error[resource]);
+        let at_most = (squared_length(means) + squared_length(peaks)).sqrt();
         let span = self.squared_distance(self.highest).sqrt();
         let cutoff = (at_most + MIN_LEAD) * span / (span - at_most);
         (at_most < span).then_some(cutoff * cutoff)
