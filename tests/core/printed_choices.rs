@@ -221,6 +221,7 @@ fn a_host_comes_first_if_the_cpu_is_at_its_limit() {
     assert_eq!(rows(&plan)[0].purchase, "1 host");
     assert!(upgrade(&plan).remarks().contains("92% busy"), "{:?}", upgrade(&plan));
     assert_eq!(upgrade(&plan).limit.as_deref(), Some("limited by CPU"));
+    assert!(upgrade(&plan).result.ends_with(", CPU at 92%"), "{:?}", upgrade(&plan));
 }
 
 #[test]

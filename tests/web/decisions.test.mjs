@@ -96,7 +96,29 @@ test('an option that needs a third host orders no quorum device, and replaces th
   assert.deepEqual((await listed(page)).sort(), ['East', 'West'].map((name) => `${name} | Host with 128 GiB and 16 cores | 1`));
   const report = await page.locator('.client-report').innerText();
   assert.match(report, /What to do now\s+(East and West|West and East): Enable HA/);
-  assert.doesNotMatch(report, /Choose one of these fixes|How to fix it/);
+  assert.doesNotMatch(report, /Possible fixes|Choose one of these fixes|How to fix it/);
+  assert.deepEqual(problems, []);
+});
+
+test('the first page names a busy CPU and every step, and an unconfirmed CPU has its reason', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  // A failure leaves 16 cores with 40 GHz.
+  const file = (name, vcpus, policy, importNotes) => {
+    const hosts = [{ name: `${name}1`, count: 2, memoryMib: 131_072, cores: 16, clockMhz: 2500 }];
+    const plan = { format: 'headroom-plan', version: 10, name, platform: 'vsphere-8', policy, importNotes, hosts, vms: [{ name: 'vm1', count: 10, memoryMib: 16_384, vcpus }] };
+    return { name: `${name}.json`, mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan)) };
+  };
+  const monitoring = [{ check: 'ha', result: 'failed', code: 3445, text: 'Host monitoring is off.' }];
+  await page.locator('.menu input[type=file]').setInputFiles([file('Busy', 4, { cpuLoadMhz: 38_000, haEnabled: false }, monitoring), file('Wide', 16, { cpuLoadMhz: 8000 })]);
+  await button(page, 'Client report').click();
+  await page.locator('.cluster-page').first().waitFor();
+  const [first, ...others] = await pdfPages(page);
+  for (const part of [/Busy Not safe .* \d+% 95% .*enable HA.* enable host monitoring/, /Wide Not safe .* \d+% 20% /, /CPUs of Busy \(95%\) very busy/, /Busy: Enable HA for the cluster\..*Busy: Enable host monitoring\./]) {
+    assert.match(inOneLine([first]), part);
+  }
+  for (const part of [/Safe, CPU at 95%/, /ratio is 10:1 if 1 host fails\. Above 8:1, measure the peak load/, /Safe if confirmed.*over 8 vCPUs per core/]) {
+    assert.match(inOneLine([first, ...others]), part);
+  }
   assert.deepEqual(problems, []);
 });
 

@@ -1,7 +1,7 @@
 // The navigation and Help on a first visit, and the address of a plan that this browser lacks.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, appStarted, chooseFromMenu, isOptimized, launchBrowser, openPage, servePage, settled, verdictOf, viewOf } from './harness.mjs';
+import { accessibilityProblems, appStarted, chooseFromMenu, isOptimized, launchBrowser, openPage, openView, servePage, settled, verdictOf, viewOf } from './harness.mjs';
 
 const DESKTOP = { viewport: { width: 1440, height: 900 } };
 const sections = (page) => page.getByRole('navigation', { name: 'Sections' }).getByRole('link');
@@ -96,4 +96,58 @@ test('the Back button closes a dialog together with its view', async (t) => {
   await help.waitFor();
   await page.goBack();
   await help.waitFor({ state: 'detached' });
+});
+
+const savedNames = (page) => page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('headroom.plan.')).map((key) => JSON.parse(localStorage[key]).name));
+
+test('a typed cluster takes over the history entry of its form, so Back cannot split it', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t, DESKTOP), await servePage(t), { hash: '' });
+  const entries = () => page.evaluate(() => history.length);
+  const [count, before] = [page.getByLabel('Host size 1: Count'), await entries()];
+  await count.fill('');
+  await count.fill('6');
+  await page.waitForURL(/id=/);
+  assert.equal(await entries(), before);
+
+  await openView(page, 'migration');
+  await page.goBack();
+  await page.getByLabel('VM size 1: Count').fill('23');
+  await page.waitForFunction(() => /"count":6,.*"count":23,/.test(storedPlan()));
+  assert.deepEqual(await savedNames(page), ['My cluster']);
+
+  await chooseFromMenu(page, 'Check another cluster…');
+  await count.fill('3');
+  await page.waitForFunction(() => /"count":3,/.test(storedPlan()));
+  await page.goBack();
+  await page.locator('header.top').getByText('6 hosts · 41 VMs').waitFor();
+  assert.equal(await count.inputValue(), '6');
+  assert.deepEqual(problems, []);
+});
+
+test('an example is saved only once one of its values changes', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t, DESKTOP), await servePage(t), { hash: '' });
+  for (const name of ['Add GPUs', 'Add a VM size']) await page.getByRole('button', { name }).click();
+  await page.reload();
+  await page.getByLabel('VM size 1: GPUs').waitFor();
+  await page.getByText('This is an example.').waitFor();
+  await verdictOf(page).getByText(/^Safe/).waitFor();
+
+  const name = 'Three nodes with Ceph';
+  await chooseFromMenu(page, 'Examples…');
+  await page.getByRole('button', { name }).click();
+  await page.waitForURL(/#example-three-nodes-with-ceph&/);
+  for (const view of ['down', 'placement', 'size', 'short', 'overview']) {
+    await openView(page, view);
+    await settled(page);
+  }
+  await page.reload();
+  await page.locator('.menu > summary').getByText(name).waitFor();
+  await settled(page);
+  assert.deepEqual(await savedNames(page), []);
+
+  await page.getByLabel('Host size 1: Count').fill('4');
+  await page.waitForFunction(() => /"count":4,/.test(storedPlan()));
+  assert.deepEqual(await savedNames(page), [name]);
+  assert.doesNotMatch(page.url(), /#example/);
+  assert.deepEqual(problems, []);
 });

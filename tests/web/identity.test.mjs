@@ -117,6 +117,28 @@ test('a paste or a rename changes the rows that a search shows, and VMs follow t
   assert.deepEqual(problems, []);
 });
 
+test('pasted names and memory under headers update the table that they are pasted into', async (t) => {
+  const { page, problems } = await firstVisit(t);
+  await importFiles(page, HOSTS, VMS);
+  await openView(page, 'plan/vms');
+  const texts = ['Name\tMemory\nshop2\t12\nextra\t6\n', 'Name,Memory\nshop3,14\n', 'Name\tMemory\tCores\nshop4\t18\t2\n'];
+  for (const [index, text] of texts.entries()) {
+    await paste(page.locator('#vm-0-vms---name'), text);
+    await saved(page, new RegExp(`${[12, 14, 18][index] * 1024}`));
+  }
+  const vms = (await saved(page, /extra/)).vms;
+  const changed = vms.filter((vm) => vm.memoryMib !== 4096).map((vm) => [vm.name, vm.memoryMib / 1024, vm.currentHosts?.[0]]);
+  assert.deepEqual(changed.sort(), [['extra', 6, undefined], ['shop2', 12, 'k2'], ['shop3', 14, 'k3'], ['shop4', 18, 'k1']]);
+  assert.equal(vms.length, 16);
+
+  await openView(page, 'plan');
+  await paste(page.locator('#host-0-hosts---name'), 'Name\tMemory\nk2\t192\n');
+  const after = await saved(page, /196608/);
+  assert.deepEqual(after.hosts.map((host) => [host.name, host.memoryMib / 1024, host.cores]), [['k1', 128, 32], ['k2', 192, 32], ['k3', 128, 32]]);
+  assert.deepEqual(after.vms, vms);
+  assert.deepEqual(problems, []);
+});
+
 test('Ctrl+Z undoes a deleted and a pasted row of the form', async (t) => {
   const { page } = await firstVisit(t);
   const summary = page.locator('.top .summary');

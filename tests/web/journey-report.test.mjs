@@ -69,7 +69,7 @@ test('three clusters are sized together and reported in eight steps', async (t) 
     /Shopping list .* North Memory upgrade of \d+ GiB for one host 3/,
     /Option 2: 6 hosts for North, South and West/,
     /Not safe: .* The VMs need .* GiB short/,
-    /Advice Choose one of these fixes .* Add \d+ GiB of memory to each host .* Safe .* Buy 1 host .* Steps of fix 1/,
+    /Advice Recommended: Add \d+ GiB of memory to each host\. Result: Safe\. Possible fixes .* Add \d+ GiB of memory to each host .* Safe .* Buy 1 host .* Steps of fix 1/,
     /Option 1 .* Option 2 Proxmox.* Hosts 6 × 128 GiB/,
   ]) assert.match(text, part);
   assert.equal(text.split('storage performance are not sized').length, 2, 'an assumption appears once');

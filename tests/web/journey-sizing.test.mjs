@@ -550,3 +550,20 @@ test('closing a link with edited options asks first, until a copy is saved', asy
   await page.waitForFunction(() => /hostprice=9000/.test(storedPlan()));
   assert.equal(await asks(), false);
 });
+
+test('the printed report of a sizing without a cluster starts its table on the first page', async (t) => {
+  const hash = '#/size&rows=80:8:2&memory=512&platforms=hyper-v-2025,vsphere-8,proxmox-ve';
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash });
+  await field(page, 'Yearly growth').fill('10');
+  await choose(page, 'storage', 'hyperconverged');
+  await choose(page, 'failures', '2');
+  await calculated(page);
+  await openView(page, 'short');
+  await page.locator('.report-options .sizing-reason').first().waitFor();
+  // Longer reasons can make a table that fits on a page, but not below the heading.
+  for (const height of ['0', '8rem', '16rem', '24rem', '32rem', '40rem']) {
+    await page.locator('.report-options .sizing-table').first().locator('tr').last().evaluate((row, height) => { row.style.height = height; }, height);
+    assert.match(inOneLine((await pdfPages(page)).slice(0, 1)), /Replacement options.*Hosts that can fail/, height);
+  }
+  assert.deepEqual(problems, []);
+});

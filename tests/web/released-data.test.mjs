@@ -109,3 +109,22 @@ test('browser storage 4 opens with its dragged VMs', async (t) => {
   assert.deepEqual(await page.evaluate(() => ({ ...localStorage })), storage);
   assert.deepEqual(problems, []);
 });
+
+test('browser storage 5 opens whole, with the decisions of its client report', async (t) => {
+  const storage = JSON.parse(await sample('storage-5.json'));
+  const [planId, fleetId] = storage['headroom.last.v2'].split(' ');
+  const [context, served] = [await launchBrowser(t), await servePage(t)];
+  await context.addInitScript((entries) => location.protocol === 'http:' && Object.assign(localStorage, entries), storage);
+  const { page, problems } = await openPage(context, served, { hash: '' });
+  assert.deepEqual(await download(page, () => chooseFromMenu(page, 'Save as a file')), JSON.parse(storage[`headroom.plan.v2.${planId}`]));
+
+  await page.getByRole('link', { name: 'All clusters' }).first().click();
+  const report = JSON.parse(storage[`headroom.report.v2.${fleetId}`]);
+  const saved = await download(page, () => page.getByRole('button', { name: 'Save all clusters' }).click());
+  assert.deepEqual(saved, { ...JSON.parse(storage[`headroom.fleet.v2.${fleetId}`]), report });
+  await page.getByRole('button', { name: 'Client report', exact: true }).click();
+  await page.locator('.shopping-list tfoot').getByText('9,500').waitFor();
+  await page.locator('.client-report td').getByText(/^Decision: Buy 1 host of 128 GiB and 16 cores\..*Note: Order by May/).waitFor();
+  assert.deepEqual(await page.evaluate(() => ({ ...localStorage })), storage);
+  assert.deepEqual(problems, []);
+});

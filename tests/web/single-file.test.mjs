@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { extractText } from 'unpdf';
-import { appStarted, dist, launchBrowser, openPage, OPTIMIZED_ONLY, servePage } from './harness.mjs';
+import { appStarted, dist, launchBrowser, openPage, OPTIMIZED_ONLY, repository, servePage } from './harness.mjs';
 import { BROWSERS, launch } from './puppeteer.mjs';
 import { hasWebKit, launchWebKit } from './webkit.mjs';
 import { rvtools } from './workbook.mjs';
@@ -183,6 +183,18 @@ test('workers compute, and without storage the app offers to save the plan', OPT
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Download', exact: true }).click()]);
   assert.equal(JSON.parse(await readFile(await download.path(), 'utf8')).hosts[0].count, 5);
   assert.ok(await page.evaluate(() => fetch('data:,').then(() => false, () => true)), 'the policy forbids connections');
+});
+
+test('the permission in browser storage 5 lets the file save without asking again', OPTIMIZED_ONLY, async (t) => {
+  const storage = JSON.parse(await readFile(join(repository, 'tests/links/web-app/storage-5.json'), 'utf8'));
+  const page = await (await launchBrowser(t)).newPage();
+  // Any saved plan would count as a permission too.
+  const entries = Object.entries(storage).filter(([key]) => key.endsWith('.v5'));
+  await page.addInitScript((entries) => Object.assign(localStorage, entries), Object.fromEntries(entries));
+  await page.goto(await copyToDisk(t));
+  await appStarted(page);
+  await page.getByLabel('Host size 1: Count').fill('5');
+  await page.waitForFunction(() => storedPlan()?.includes('"count":5'));
 });
 
 test('the hosted site offers the file, and keeps it out of its offline cache', OPTIMIZED_ONLY, async (t) => {

@@ -10,6 +10,9 @@ use headroom_model::units::Memory;
 
 const MAIN: &str = include_str!("../../examples/plans/120-servers-on-12-hosts.json");
 
+/// The link of an example is this prefix and its name.
+pub const LINK_PREFIX: &str = "example-";
+
 /// The example that the start page links to.
 pub fn plan() -> Plan {
     document::decode(MAIN).unwrap_or_else(|_| Plan::empty("", PlatformId::HyperV2022))
@@ -17,7 +20,7 @@ pub fn plan() -> Plan {
 
 /// An entry of the Examples dialog.
 pub struct Example {
-    /// The name of its file, which identifies it in requests.
+    /// The name of its file, which identifies it in addresses.
     pub name: &'static str,
     /// The title in the dialog.
     pub title: &'static str,

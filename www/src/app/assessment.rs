@@ -15,7 +15,7 @@ use crate::requests::assess::{Assess, AssessEdit, StreamAnswers};
 use crate::routes::Section;
 use crate::shared::{ByIdentity, ShownPlan};
 use crate::state::{Action, Model};
-use crate::views::starter_plan;
+use crate::views::{is_example, starter_plan};
 
 /// The pause in typing after which the plan is assessed. It skips the keys of a fast burst.
 pub(super) const DEBOUNCE_MS: u32 = 80;
@@ -60,7 +60,7 @@ fn use_assessment(model: &Model, dispatch: &Callback<Action>) {
 /// Assesses the example of the form while it is shown. That also prepares the worker for the first edit.
 #[hook]
 fn use_starter(model: &Model, dispatch: &Callback<Action>) {
-    let is_shown = model.route().section == Section::Start && model.view_state.params.is_empty();
+    let is_shown = model.route().section == Section::Start && is_example(&model.view_state.params);
     let dispatch = dispatch.clone();
     use_effect_with(is_shown, move |is_shown| {
         if *is_shown {

@@ -6,10 +6,14 @@ use yew::prelude::*;
 
 use crate::browser::address::{self, Address, HistoryState};
 use crate::browser::storage::{SessionItem, with_library, write_session};
+use crate::routes::Section;
 use crate::state::place::Place;
 use crate::state::{Model, Origin};
 
 /// Updates the URL after each change. Switching the view, plan or fleet adds a history entry.
+///
+/// A typed cluster takes over the entry of the form that it was typed into. Back would otherwise
+/// show that form with the example's values, and the next edit would save a second plan.
 #[hook]
 pub fn use_location(model: &Model) {
     let document = model.document();
@@ -29,7 +33,10 @@ pub fn use_location(model: &Model) {
         }
     });
     let fleet = model.clusters.as_ref().map(|fleet| fleet.id.clone());
-    let entry_key = (history_state.plan.clone(), fleet, model.view_state.view.clone());
+    // The form of a new cluster has no view here, because it has two addresses.
+    let view = (model.route().section != Section::Start).then(|| model.view_state.view.clone());
+    let entry_key = (history_state.plan.clone(), fleet, view);
+    let is_form_edited = model.is_form_edited();
     let last = use_mut_ref(|| (model.visit_count, entry_key.clone()));
     let deps = (address, history_state, model.visit_count, model.importing.is_some());
     use_effect_with(deps, move |(address, history_state, visits, is_importing)| {
@@ -39,9 +46,13 @@ pub fn use_location(model: &Model) {
         let has_inventory =
             address::link_payload().is_some_and(|text| inventory::is_inventory(&text));
         if !(has_inventory && *is_importing) {
+            let (last_plan, _, last_view) = &last_entry_key;
+            let continues_form = is_form_edited && last_view.is_none() && *last_plan != entry_key.0;
             // If `visits` changed, the browser navigated here and already has an entry.
-            let is_new_entry =
-                last_visits == *visits && last_entry_key != entry_key && !has_inventory;
+            let is_new_entry = last_visits == *visits
+                && last_entry_key != entry_key
+                && !has_inventory
+                && !continues_form;
             address::update(address.clone(), history_state, is_new_entry);
         }
     });

@@ -241,14 +241,12 @@ impl Loader {
                 }
             });
         } else {
-            worker::send(
-                OpenPlan::Link(text.clone()),
-                None,
-                move |response| match flatten_response(response) {
+            worker::send(OpenPlan(text.clone()), None, move |response| {
+                match flatten_response(response) {
                     Ok(plan) => self.open_linked_plan(plan, &text),
                     Err(refusal) => self.fail(&refusal),
-                },
-            );
+                }
+            });
         }
     }
 

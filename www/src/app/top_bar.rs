@@ -11,7 +11,7 @@ use crate::page::{Opened, Page};
 use crate::plan::menu::PlanMenu;
 use crate::routes::Section;
 use crate::state::{Action, Model, ViewSubject};
-use crate::views::{starter_visit, verdict};
+use crate::views::{is_example, starter_visit, verdict};
 
 /// The name of the open cluster.
 pub fn cluster_name(model: &Model) -> String {
@@ -68,7 +68,7 @@ pub fn bar(page: Page<'_>) -> Html {
                 </p>
                 <div class="actions desktop-only">
                     if model.can_redo() && !model.has_cluster() { { redo } }
-                    <button type="button" id="share-example" disabled={!model.view_state.params.is_empty()} onclick={share_example(page)}>
+                    <button type="button" id="share-example" disabled={!is_example(&model.view_state.params)} onclick={share_example(page)}>
                         { Icon::Share.html() }<span>{ "Share" }</span>
                     </button>
                 </div>

@@ -17,10 +17,14 @@ pub fn Examples(props: &PlanDialogProps) -> Html {
         let (dispatch, on_close) = (props.dispatch.clone(), props.on_close.clone());
         let onclick = Callback::from(move |_| {
             let dispatch = dispatch.clone();
-            worker::send(OpenPlan::Example(example.name.to_owned()), None, move |result| {
+            let link = format!("{}{}", example::LINK_PREFIX, example.name);
+            worker::send(OpenPlan(link.clone()), None, move |result| {
                 let result = result.unwrap_or_else(|| Err(OpenError::worker_failed()));
                 dispatch.emit(match result {
-                    Ok(plan) => Action::open(plan, "the example"),
+                    Ok(plan) => Action::derive(move |_| {
+                        let mark = Action::MarkAsExample(link.as_str().into());
+                        vec![Action::open(plan.clone(), "the example"), mark]
+                    }),
                     Err(refusal) => Action::Notify(Notice::open_failed(&refusal)),
                 });
             });
@@ -35,7 +39,7 @@ pub fn Examples(props: &PlanDialogProps) -> Html {
     };
     html! {
         <Dialog title="Examples" class="examples" on_close={&props.on_close}>
-            <p class="soft">{ "An example opens as a new plan. Your own plans stay saved." }</p>
+            <p class="soft">{ "An example is saved only if you edit it. Your own plans stay saved." }</p>
             <ul>{ for example::EXAMPLES.iter().map(row) }</ul>
             <form method="dialog"><button>{ "Close" }</button></form>
         </Dialog>

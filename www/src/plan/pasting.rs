@@ -10,7 +10,7 @@ use crate::browser::dom::number_at;
 use crate::browser::worker::send_detached;
 use crate::requests::inventory::ReadRows;
 use crate::requests::open::OpenResult;
-use crate::state::{Action, Edit, Notice, Paste, TableKind, has_header_row, parse_cells};
+use crate::state::{Action, Edit, Notice, Paste, TableKind, is_table_with_headers, parse_cells};
 
 /// Pastes spreadsheet cells into the `shown` rows, from the focused cell on. Columns with headers
 /// are imported, and inserted below that cell.
@@ -24,7 +24,7 @@ pub fn on_paste(table: TableKind, shown: Rc<Vec<usize>>, inputs: &FormInputs) ->
             return;
         };
         event.prevent_default();
-        if has_header_row(&cells) && cells.iter().any(|line| line.len() > 1) {
+        if is_table_with_headers(&text) {
             return import(text, table, row, &inputs);
         }
         let rows = shown.iter().copied().skip_while(|other| *other != row).collect();
@@ -41,7 +41,8 @@ pub fn on_paste(table: TableKind, shown: Rc<Vec<usize>>, inputs: &FormInputs) ->
 
 fn import(text: String, table: TableKind, row: usize, inputs: &FormInputs) {
     let dispatch = inputs.dispatch.clone();
-    send_detached(ReadRows { text }, Some(&inputs.plan), move |result| {
+    let request = ReadRows { text, is_among_vms: table == TableKind::Vms };
+    send_detached(request, Some(&inputs.plan), move |result| {
         let result = result.unwrap_or_else(OpenResult::worker_failed);
         match result.outcome {
             Ok(imported) => {

@@ -5,6 +5,8 @@
 //! [`FindNextStep`], [`DescribeCluster`]), so that workers run in parallel.
 
 use headroom_analysis::analysis::Analysis;
+use headroom_analysis::capacity::cores::CPU_LOAD_TARGET;
+use headroom_assess::assess::checks::cpu::load_and_capacity;
 use headroom_document::plans::{Collection, StoredCluster};
 use headroom_import::{
     ClusterOpened, DecodedInput, ImportedClusters, Options, decode_files, open_each,
@@ -15,7 +17,7 @@ use headroom_model::update::Stated;
 use headroom_output::export::ordered_moves;
 use headroom_output::report::fleet::row;
 use headroom_text::report::FailureModel;
-use headroom_text::report::advice::{ChoiceText, meanwhile_titles};
+use headroom_text::report::advice::{ChoiceText, meanwhile_titles, step_titles};
 use headroom_text::report::blocks::Table;
 use headroom_text::report::brief::Headline;
 use headroom_text::report::brief::{AdviceName, PlacementBrief};
@@ -172,6 +174,10 @@ pub struct Rating {
     pub recovery: Option<Recovery>,
     /// The percentage of memory in use after the target failures, if any capacity remains.
     pub utilization: Option<u64>,
+    /// The percentage of the CPU that the measured load then uses, if there is one.
+    pub cpu_load: Option<u64>,
+    /// Whether that is above the plan's target, or else above that of a sizing.
+    pub is_busy: bool,
     /// The number of failures to tolerate.
     pub target: u32,
     /// The assumption about VMs whose host is unknown, if there are any.
@@ -187,6 +193,8 @@ impl Rating {
             figures: ["–"; 2].map(str::to_owned),
             recovery: None,
             utilization: None,
+            cpu_load: None,
+            is_busy: false,
             target: 1,
             assumed_placement: None,
         }
@@ -212,6 +220,11 @@ impl WorkerRequest for RateCluster {
             failures += &format!(" ({})", FailureModel::from_cluster(cluster).noun(2));
         }
         let row = FleetCluster::new(&plan.name, &analysis);
+        let cpu_load = cluster
+            .and_then(|cluster| load_and_capacity(&plan, cluster))
+            .filter(|(_, capacity)| capacity.mhz() > 0 && row.memory_percent.is_some())
+            .map(|(load, capacity)| load.times(100).mhz().div_ceil(capacity.mhz()));
+        let cpu_target = plan.policy.cpu_target.unwrap_or(CPU_LOAD_TARGET).hundredths() / 100;
         Rating {
             headline: match overview {
                 // A table has no placement for the headline to refer to.
@@ -223,6 +236,8 @@ impl WorkerRequest for RateCluster {
             figures: [failures, more_vms],
             recovery: overview.and_then(|overview| overview.second_plan()).map(Recovery::new),
             utilization: row.memory_percent,
+            cpu_load,
+            is_busy: cpu_load > Some(cpu_target),
             row,
             target: cluster.map_or(1, |cluster| cluster.failures),
             assumed_placement: cluster
@@ -260,7 +275,7 @@ pub struct NextStep {
     pub fixes: Shared<Fixes>,
     /// What each of them takes. There is at least one.
     pub steps: Vec<Step>,
-    /// The titles of what to do without new hardware: the free fix, or what helps until the purchase.
+    /// What to do without new hardware: the steps of the free fix, or what helps until the purchase.
     pub now: Vec<String>,
 }
 
@@ -312,7 +327,7 @@ impl WorkerRequest for FindNextStep {
         });
         let steps = Vec::from_iter(steps);
         let now = if fixes.options[0].is_free {
-            vec![steps[0].title.clone()]
+            step_titles(&advice.actions[0])
         } else {
             // Moves that relieve a host or repair a rule help even if they are no fix.
             let has_moves = !overview.moves().is_empty() && overview.second_plan().is_none();

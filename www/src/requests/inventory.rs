@@ -13,9 +13,9 @@ mod preview;
 
 use headroom_document::{link, plans};
 use headroom_import::{
-    Content, DecodedInput, File, InventoryCache, Joined, Kind, Opened, Options, Progress,
-    ReportedSlots, Sources, decode_files, decode_files_with_progress, detect_and_open_text, join,
-    open, plans_in, without_example_data,
+    Content, DecodedInput, File, InventoryCache, Joined, Kind, Opened, Options, Progress, Reading,
+    ReportedSlots, Sources, decode_files, decode_files_with_progress, join, open, open_decoded,
+    plans_in, without_example_data,
 };
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
@@ -280,6 +280,28 @@ impl WorkerRequest for ReadHosts {
 pub struct ReadRows {
     /// The pasted text.
     pub text: String,
+    /// Whether it was pasted among the VMs or among the hosts. That decides what it lists, if its
+    /// headers do not.
+    pub is_among_vms: bool,
+}
+
+impl ReadRows {
+    fn open(&self, current: &Plan) -> Result<Opened, Problem> {
+        let open = |options: &Options| {
+            let content = Content::Bytes(self.text.clone().into_bytes());
+            let decoded = decode_files(vec![File { name: String::new(), content }])?;
+            open_decoded(decoded, options, Some(current))
+        };
+        open(&Options::default().with_other_hosts(self.is_among_vms)).or_else(|problem| {
+            let is_open = [code::AMBIGUOUS_TABLE, code::UNKNOWN_KIND].contains(&problem.code.0);
+            if self.is_among_vms || !is_open {
+                return Err(problem);
+            }
+            let header = self.text.split(['\t', ',', ';']).next().unwrap_or_default();
+            let reading = Reading::parse(&format!("{}=hosts", header.trim_matches('"')));
+            open(&Options::default().with_readings(reading))
+        })
+    }
 }
 
 impl WorkerRequest for ReadRows {
@@ -287,7 +309,7 @@ impl WorkerRequest for ReadRows {
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(OpenResult)) -> OpenResult {
         let current = cache.plan();
-        let opened = detect_and_open_text(&self.text, Some(&current));
+        let opened = self.open(&current);
         // Return only the pasted rows, because the tables already contain the others.
         let rows = opened.map(|opened| Opened {
             plan: without_example_data(&opened.plan, &[current]).unwrap_or(opened.plan),

@@ -10,25 +10,16 @@ use super::open::OpenError;
 use super::{WorkerCache, WorkerRequest};
 use crate::example;
 
-/// Opens a plan from a link or the name of an example.
+/// Opens the plan in the URL fragment of a link, or the example that it names.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub enum OpenPlan {
-    /// The URL fragment of a link.
-    Link(String),
-    /// An example, by its name.
-    Example(String),
-}
+pub struct OpenPlan(pub String);
 
 impl WorkerRequest for OpenPlan {
     type Response = Result<Plan, OpenError>;
 
     fn handle(self, _: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
-        let plan = match self {
-            OpenPlan::Link(text) => link::decode(&text),
-            OpenPlan::Example(name) => {
-                return example::by_name(&name).ok_or_else(OpenError::worker_failed);
-            }
-        };
+        let example = self.0.strip_prefix(example::LINK_PREFIX).and_then(example::by_name);
+        let plan = example.map_or_else(|| link::decode(&self.0), Ok);
         plan.map_err(OpenError::from_problem)
     }
 }

@@ -47,6 +47,8 @@ pub enum Action {
     Redo,
     /// Opens a new plan with its own ID. Undo returns to the previous plan.
     Open(Rc<Plan>, Notice),
+    /// Marks the plan that was just opened as the example with this link.
+    MarkAsExample(Rc<str>),
     /// Starts importing files or texts. The string names their source in messages. The plan changes
     /// only through a later action.
     Import(Array, String),

@@ -10,6 +10,7 @@ use super::place::Id;
 use super::proposal_slot::ProposalSlot;
 
 /// The link of the example in the form, as in `#example&/placement`.
+/// The link of another example continues with a hyphen and its name.
 pub const STARTER_LINK: &str = "example";
 
 /// The source of a plan, which determines where it is saved.
@@ -17,7 +18,7 @@ pub const STARTER_LINK: &str = "example";
 pub enum Origin {
     /// No cluster is open. The plan is the example, which is not shown.
     Blank,
-    /// The example, which is not saved. Its first edit makes it the user's own.
+    /// An example, which is not saved. Its first edit makes it the user's own.
     Example,
     /// The user's own plan, saved in browser storage.
     Own,
@@ -34,7 +35,7 @@ pub struct Document {
     pub origin: Origin,
     /// The plan as it was read from storage or a link. A new plan has none.
     pub loaded: Option<Rc<Plan>>,
-    /// The latest link of a shared or typed plan.
+    /// The latest link of a shared or typed plan, or the link of an example.
     pub link: Option<Rc<str>>,
     /// For a plan from the user's own earlier address, the ID of its newer saved state.
     pub newer: Option<Id>,

@@ -120,21 +120,6 @@ fn sorted_rows<T: HasSettings + PartialEq>(plan: &Plan, groups: &[T], path: Path
     sorted
 }
 
-/// Whether the first row is a header. That is assumed if, in some column, every cell except the
-/// first starts with a digit.
-pub fn has_header_row(cells: &[Vec<String>]) -> bool {
-    let is_numeric = |line: &Vec<String>, column: usize| {
-        let cell = line.get(column);
-        cell.is_some_and(|cell| cell.starts_with(|first: char| first.is_ascii_digit()))
-    };
-    let Some((first, rest)) = cells.split_first().filter(|(_, rest)| !rest.is_empty()) else {
-        return false;
-    };
-    (0..first.len()).any(|column| {
-        !is_numeric(first, column) && rest.iter().all(|line| is_numeric(line, column))
-    })
-}
-
 /// Splits tab-separated text from a spreadsheet into rows of cells. Returns `None` unless there are
 /// multiple cells.
 pub fn parse_cells(text: &str) -> Option<Vec<Vec<String>>> {
@@ -147,7 +132,7 @@ pub fn parse_cells(text: &str) -> Option<Vec<Vec<String>>> {
 
 #[cfg(test)]
 mod tests {
-    use super::{TableKind, has_header_row, parse_cells};
+    use super::{TableKind, parse_cells};
     use crate::state::Paste;
     use headroom_model::model::{Plan, PlatformId};
 
@@ -169,20 +154,13 @@ mod tests {
     }
 
     #[test]
-    fn pastes_cell_range_and_detects_header_row() {
+    fn pastes_cell_range() {
         let plan = paste_vms("web\t3\t4\t2\r\ndb\t1\t16 GiB\t8\r\n").expect("VMs");
         assert_eq!(
             displayed_rows(&plan),
             [["web", "3", "4 GiB", "2"], ["db", "1", "16 GiB", "8"]]
                 .map(|row| row.map(str::to_owned))
         );
-        for (text, has_header) in [
-            ("web\t3\t4\ndb\t1\t16 GiB", false),
-            ("Name\tRAM (GB)\nweb\t4\ndb\t16 GB", true),
-            ("web\t4", false),
-        ] {
-            assert_eq!(has_header_row(&parse_cells(text).expect("a range")), has_header, "{text}");
-        }
         let invalid = paste_vms("web\t3\nweb\tlots\n");
         assert!(
             invalid.is_err_and(|cause| test_support::wording::mentions(&cause, &["2", "lots"]))

@@ -39,11 +39,11 @@ pub use fields::{
 };
 pub use fleet::{FleetAction, FleetState};
 pub use form_draft::FormDraft;
-pub use groups::{TableKind, has_header_row, parse_cells};
+pub use groups::{TableKind, parse_cells};
 pub use messages::{InvalidInput, Message, Messages};
 pub use model::{Freshness, Model};
 pub use notice::{Notice, NoticeButton, Tone};
-pub use paste::Paste;
+pub use paste::{Paste, is_table_with_headers};
 pub use patch::Patch;
 pub use proposal::{PREVIEW_ROUTE, Proposal, ProposalAction, ProposedChange};
 pub use proposal_slot::ProposalSlot;

@@ -434,7 +434,7 @@ impl Model {
 
     /// Records an edit by the user. The plan becomes their own, unless it is shared.
     fn mark_edited(&mut self) {
-        if self.document.is_starter() {
+        if self.document.origin == Origin::Example {
             self.document.link = None;
         }
         if !self.is_shared() {

@@ -13,6 +13,19 @@ const ROLES: [Option<Role>; 4] = [None, Some(Role::Count), Some(Role::Memory), S
 /// The headers of a column of names.
 const NAME_HEADERS: [&str; 5] = ["name", "vm", "vm name", "host", "host name"];
 
+/// Whether a text has several columns under headers, so that it is read as a file would be.
+pub fn is_table_with_headers(text: &str) -> bool {
+    let Some((first, rest)) = text.trim_end().split_once('\n') else { return false };
+    let headers = || first.split(['\t', ',', ';']).map(|header| header.trim().trim_matches('"'));
+    let has_names = headers().any(|header| NAME_HEADERS.contains(&&*header.to_lowercase()));
+    let is_above_numbers = |(column, header): (usize, &str)| {
+        let mut cells = rest.lines().map(|line| line.split('\t').nth(column));
+        !starts_with_digit(header) && cells.all(|cell| cell.is_some_and(starts_with_digit))
+    };
+    has_names && headers().count() > 1 && !headers().any(starts_with_digit)
+        || text.contains('\t') && first.split('\t').enumerate().any(is_above_numbers)
+}
+
 /// Pasted cells, and where they go.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Paste {
@@ -149,6 +162,23 @@ mod tests {
 
     fn sizes(plan: Result<Plan, String>) -> Vec<f64> {
         plan.expect("a plan").vms.iter().map(|vm| vm.memory.assigned().gib()).collect()
+    }
+
+    #[test]
+    fn headers_are_recognized_with_any_separator_and_above_blank_cells() {
+        for text in [
+            "Machine\tRAM (GB)\nweb\t4\ndb\t16 GB",
+            "Name\tMemory\r\nweb\t4\r\ndb\t\r\n",
+            "Name,Memory\nweb,4",
+            "\"VM\";\"RAM\"\n\"web\";\"1,5\"",
+        ] {
+            assert!(is_table_with_headers(text), "{text}");
+        }
+        for text in
+            ["web\t3\t4\ndb\t1\t16 GiB", "host\t1\nweb\t2", "web\t4", "Name\nweb", "RAM, GiB\n1,5"]
+        {
+            assert!(!is_table_with_headers(text), "{text}");
+        }
     }
 
     #[test]

@@ -49,7 +49,7 @@ const APPENDIX_PARAM: &str = "appendix";
 /// The summary for a manager, followed by the selected parts.
 pub fn report(page: Page<'_>) -> Html {
     if is_only_sizing(page.model.plan()) {
-        return html! { <Printable><div class="inline no-print"><PrintButton /></div><>{ sizing::replacement(page) }</></Printable> };
+        return html! { <Printable><div class="inline no-print"><PrintButton /></div><div class="whole-report">{ sizing::replacement(page) }</div></Printable> };
     }
     let Some(answers) = page.model.answers() else {
         return page.no_results();

@@ -40,7 +40,7 @@ pub use overview::overview;
 pub use print_header::print_header;
 pub use problems::problems;
 pub use start::vm_rows::are_whole_plan;
-pub use start::{starter_plan, starter_visit, typed_before_start};
+pub use start::{is_example, starter_plan, starter_visit, typed_before_start};
 
 type Renderer = fn(Page<'_>) -> Html;
 

@@ -49,14 +49,14 @@ fn has_errors(page: Page<'_>) -> bool {
     page.model.problems().iter().any(|problem| problem.is_error)
 }
 
-/// The answers for the example in the form. They are outdated once the form has other texts.
+/// The answers for the example in the form. They are outdated once the form has other values.
 fn introduction(page: Page<'_>) -> Html {
     let model = page.model;
     let Some(answers) = model.starter.as_ref().and_then(|report| report.answers.as_ref()) else {
         // Without a key, this element would become the line of assumptions, and so move.
         return html! { <p key="loading" class="state soft" role="status">{ "Calculating…" }</p> };
     };
-    let age = (!model.view_state.params.is_empty()).then_some("stale");
+    let age = (!start::is_example(&model.view_state.params)).then_some("stale");
     three_answers::cards(Shown { answers, age, page: Some(page), has_form: true }, Html::default())
 }
 

@@ -69,7 +69,7 @@ impl DowntimeAnswer {
             memory_share: answer.slowest().map(|_| MemoryShare::new(vm, plan.platform).sentence()),
             figures,
             limit: answer.slowest().zip(limit(plan, answer)).map(|(live, limit)| {
-                format!("It takes {} in total. {limit}", rounded_time(live.total()))
+                format!("The slowest live migration takes {}. {limit}", rounded_time(live.total()))
             }),
             cautions: exceptions(plan, answer),
         })

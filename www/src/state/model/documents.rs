@@ -8,7 +8,7 @@ use headroom_model::model::Plan;
 use super::Model;
 use crate::routes::Section;
 use crate::state::place::{Id, id_from, is_part_of};
-use crate::state::{Document, Notice, NoticeButton, Origin, ViewState};
+use crate::state::{Document, Notice, NoticeButton, Origin, STARTER_LINK, ViewState};
 
 impl Model {
     /// The open plan with its identity.
@@ -110,6 +110,11 @@ impl Model {
         }
     }
 
+    /// Keeps the open plan out of browser storage until it is edited. `link` opens it after a reload.
+    pub(super) fn mark_as_example(&mut self, link: Rc<str>) {
+        (self.document.origin, self.document.link) = (Origin::Example, Some(link));
+    }
+
     /// Shows the plan from a link. For a pasted link, `link` is `None` until a worker has encoded
     /// it.
     pub(super) fn open_link(&mut self, plan: Rc<Plan>, link: Option<Rc<str>>) {
@@ -118,7 +123,7 @@ impl Model {
             link,
             ..Document::new(self.new_id(), Origin::Shared, plan)
         };
-        if document.is_starter() {
+        if document.link.as_ref().is_some_and(|link| link.starts_with(STARTER_LINK)) {
             (document.origin, document.loaded) = (Origin::Example, None);
         }
         self.show(document);

@@ -18,6 +18,11 @@ impl Model {
         self.form_draft.clone().unwrap_or(unedited)
     }
 
+    /// Whether the last edit of the open plan came from the form.
+    pub fn is_form_edited(&self) -> bool {
+        self.form_draft.is_some()
+    }
+
     /// Whether the open plan's form has an invalid text.
     pub fn has_form_errors(&self) -> bool {
         self.form_draft.as_ref().is_some_and(FormDraft::has_errors)

@@ -81,6 +81,7 @@ impl Reducible for Model {
                 model.open(plan);
                 model.notify(notice);
             }
+            Action::MarkAsExample(link) => model.mark_as_example(link),
             Action::Import(texts, source_name) => {
                 model.expire_failures();
                 model.importing = Some((texts, source_name));

@@ -74,7 +74,7 @@ impl Choice<'_> {
                 )
             }
             None if row.status.is_some_and(SummaryStatus::recovers) => {
-                format!("{start} Result: {}.", row.result)
+                format!("{start} Result: {} can fail.", row.result)
             }
             None => format!("{start} {}: {}", row.result, row.reason),
         }

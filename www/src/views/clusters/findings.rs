@@ -22,7 +22,35 @@ pub const FIGURE_HEADERS: [&str; 2] = ["Hosts that can fail", "More VMs"];
 
 /// How to read the table of clusters.
 pub const LEGEND: &str = "“Memory” is how full the remaining hosts are after the failures that a cluster \
-                          must survive. Of two figures, the second applies after the fix or condition.";
+                          must survive. An arrow leads from today's figure to the one after the fix or \
+                          under the condition.";
+
+/// The legend of [`overview_table`], which may have a column for the CPU.
+pub fn legend(decisions: &[Decision]) -> String {
+    let cpu =
+        " “CPU” is how busy the remaining hosts are with the measured load. A peak may be higher.";
+    [LEGEND, if has_cpu_load(decisions) { cpu } else { "" }].concat()
+}
+
+fn has_cpu_load(decisions: &[Decision]) -> bool {
+    decisions
+        .iter()
+        .filter_map(|decision| decision.entry.rating.as_ref())
+        .any(|rating| rating.cpu_load.is_some())
+}
+
+/// Names the clusters with a high CPU load, which can be Safe nonetheless.
+pub fn busy_clusters(decisions: &[Decision]) -> Option<String> {
+    let busy = decisions.iter().filter_map(|decision| {
+        let rating = decision.entry.rating.as_ref().filter(|rating| rating.is_busy)?;
+        Some(format!("{} ({}%)", decision.entry.name, rating.cpu_load?))
+    });
+    let names = Some(list(busy, MAX_NAMES)).filter(|names| !names.is_empty())?;
+    Some(format!(
+        "With today's hosts, a failure leaves the CPUs of {names} very busy. Check the peak load, \
+         because VMs slow down above 100%."
+    ))
+}
 
 /// The platform, and the numbers of hosts and VMs.
 pub fn size_line(plan: &Plan) -> String {
@@ -63,6 +91,7 @@ pub fn next_step(entry: &ClusterEntry) -> Option<String> {
 /// The status, the figures and the next step of each cluster.
 /// Clusters that are still being calculated are omitted.
 pub fn overview_table(decisions: &[Decision]) -> Table {
+    const CPU_COLUMN: usize = 5;
     let cells_of = |decision: &Decision| {
         let entry = decision.entry;
         let (rating, row) = (entry.rating.as_ref()?, entry.row()?);
@@ -85,16 +114,25 @@ pub fn overview_table(decisions: &[Decision]) -> Table {
             .into_iter()
             .chain(decision.outdated_sentence())
             .chain(note.map(|note| format!("Note: {note}")));
+        let cpu = rating.cpu_load.map_or("–".to_owned(), |percent| format!("{percent}%"));
         let texts =
-            [entry.name.clone(), failures, more_vms, memory, Vec::from_iter(step).join(" ")];
+            [entry.name.clone(), failures, more_vms, memory, cpu, Vec::from_iter(step).join(" ")];
         let mut cells = texts.map(Cell::from).to_vec();
         // "Status" is the second column, and the only one that is not plain text.
         cells.insert(1, Cell::with_status(row.label(), row.status));
         Some(cells)
     };
     let headers =
-        ["Cluster", "Status", FIGURE_HEADERS[0], FIGURE_HEADERS[1], "Memory", "Next step"];
-    Table::new("Clusters and next steps", headers, decisions.iter().filter_map(cells_of))
+        ["Cluster", "Status", FIGURE_HEADERS[0], FIGURE_HEADERS[1], "Memory", "CPU", "Next step"];
+    let mut table =
+        Table::new("Clusters and next steps", headers, decisions.iter().filter_map(cells_of));
+    if !has_cpu_load(decisions) {
+        table.heads.remove(CPU_COLUMN);
+        for row in &mut table.rows {
+            row.cells.remove(CPU_COLUMN);
+        }
+    }
+    table
 }
 
 fn is_platform_guessed(plan: &Plan) -> bool {

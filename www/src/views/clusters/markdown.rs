@@ -31,9 +31,10 @@ pub fn render(clusters: &FleetState) -> Option<String> {
     let steps = [
         Block::Note(purchases.trim_end().to_owned()),
         Block::Table(findings::overview_table(&decisions)),
-        Block::Note(findings::LEGEND.to_owned()),
+        Block::Note(findings::legend(&decisions)),
     ];
-    let steps = steps.into_iter().chain(decisions.iter().filter_map(fix_details)).chain(items);
+    let steps = steps.into_iter().chain(findings::busy_clusters(&decisions).map(Block::Note));
+    let steps = steps.chain(decisions.iter().filter_map(fix_details)).chain(items);
     let sections = [
         ("Clusters", summary.chain(table.blocks).collect()),
         ("Next steps", steps.collect()),

@@ -165,9 +165,14 @@ fn document(props: &ReportProps, options: &[Column], decisions: &[Decision]) -> 
                 { age_warning(plans()) }
                 <div><h2>{ summary::title(clusters) }</h2><p>{ summary::reasons(clusters) }</p></div>
                 <DataTable table={Shared::new(findings::overview_table(decisions))} />
-                <p class="caption">{ findings::LEGEND }</p>
+                <p class="caption">{ findings::legend(decisions) }</p>
+                if let Some(text) = findings::busy_clusters(decisions) { <p class="tight">{ text }</p> }
                 if !steps.is_empty() {
-                    <section class="purchases"><h2>{ "What to do now" }</h2>{ bullets(steps) }</section>
+                    <section class="purchases">
+                        <h2>{ "What to do now" }</h2>
+                        { bullets(steps) }
+                        if !list.0.is_empty() { <p>{ "These steps need no hardware, and do not replace the purchases below." }</p> }
+                    </section>
                 }
                 <section class="purchases">
                     <h2>{ "What to buy" }</h2>
@@ -211,7 +216,15 @@ fn cluster_card(decision: &Decision) -> Option<Html> {
         }
         Some(next) => {
             let chosen = decision.fix().map_or(0, |(rank, _)| rank);
-            advice_card(html! { <>{ decided }{ best_fix(summary.status, &next.fixes, chosen) }</> })
+            let has_alternatives = next.fixes.choices.iter().any(|choices| choices.rows.len() > 1);
+            let recommended = decision.choice.filter(|_| has_alternatives && !decision.is_explicit);
+            advice_card(html! {
+                <>
+                    if let Some(fix) = recommended { <p class="decision"><b>{ "Recommended: " }</b>{ fix.sentences() }</p> }
+                    { decided }
+                    { best_fix(summary.status, &next.fixes, chosen, has_alternatives.then_some("Possible fixes")) }
+                </>
+            })
         }
         None if entry.needs_fix() => advice_card(html! {
             <>{ decided }<ContextProvider<ShownPlan> context={ShownPlan(plan.clone())}><BestFix status={summary.status} /></ContextProvider<ShownPlan>></>

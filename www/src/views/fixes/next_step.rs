@@ -60,7 +60,7 @@ pub fn BestFix(props: &BestFixProps) -> Html {
     html! {
         <div key={search.is_done.to_string()} class={(!search.is_done).then_some("is-awaited")}>
             if let Some(fixes) = fixes {
-                { best(props.status, fixes, 0) }
+                { best(props.status, fixes, 0, None) }
             } else {
                 { search.status_line() }
             }
@@ -69,7 +69,13 @@ pub fn BestFix(props: &BestFixProps) -> Html {
 }
 
 /// Renders the fix at the position `chosen`, its alternatives and the remaining concerns.
-pub fn best(status: SummaryStatus, fixes: &Fixes, chosen: usize) -> Html {
+/// `heading` replaces the request to choose one.
+pub fn best(
+    status: SummaryStatus,
+    fixes: &Fixes,
+    chosen: usize,
+    heading: Option<&'static str>,
+) -> Html {
     let is_needed = status <= SummaryStatus::Unconfirmed || fixes.has_gaps;
     if status.recovers() && !is_needed {
         return optional(fixes);
@@ -85,7 +91,7 @@ pub fn best(status: SummaryStatus, fixes: &Fixes, chosen: usize) -> Html {
         };
         return html! {
             <>
-                { choice_table(choices, &|_, _| Html::default()) }
+                { choice_table(choices, heading.unwrap_or(choices.heading()), &|_, _| Html::default()) }
                 { change_summary(&first.change, label, fix_steps(&first.text)) }
             </>
         };

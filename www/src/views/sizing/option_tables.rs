@@ -96,7 +96,7 @@ pub fn options_of_clusters(fleet: &FleetState) -> Vec<SizingOption> {
 pub fn option_summary(options: &[Column]) -> Html {
     html! {
         if !options.is_empty() {
-            <p>{ "The replacement options are:" }</p>
+            <p>{ "These replacement options were compared. The shopping list has one only where it was chosen." }</p>
             { bullets(options.iter().filter_map(summary_sentence)) }
             if answers(options).iter().any(|(_, answer)| !answer.warnings.is_empty()) {
                 <p><b>{ "The real need may be higher. " }</b>{ "See the warnings under Replacement options." }</p>

@@ -13,6 +13,13 @@ pub fn content(draft: &FormDraft) -> ClusterDescription {
     unedited.and_then(ClusterDescription::from_plan).unwrap_or_else(|| params::read(&draft.texts))
 }
 
+/// Whether these texts of a new cluster still describe the example.
+pub fn is_example(texts: &[(String, String)]) -> bool {
+    let starter = super::starter_plan();
+    let is_starter = |plan| Plan { name: starter.name.clone(), ..plan } == starter;
+    texts.is_empty() || params::read(texts).plan(None).is_ok_and(is_starter)
+}
+
 /// The action for a change of one field. If it completes a new cluster, `new_name` names it.
 /// Only the draft can tell, because the form may not have been redrawn since the last action.
 pub fn edit(patch: Patch<ClusterDescription>, new_name: fn() -> String) -> Action {
@@ -50,8 +57,12 @@ fn apply(draft: &mut FormDraft, patch: &Patch<ClusterDescription>, new_name: fn(
     for form in candidates {
         if let Ok(mut plan) = form.plan(draft.base.as_deref()) {
             let example = || Shared::new(Plan { name: name.clone(), ..super::starter_plan() });
+            plan.name.clone_from(&name);
+            // An empty row or column is no cluster of the user's, and so nothing to save.
+            if edits_example && plan == *example() {
+                return;
+            }
             draft.example = edits_example.then(example);
-            plan.name = name;
             draft.plan = Some(Shared::new(plan));
             draft.valid_texts = params::write(&form);
             return;

@@ -29,7 +29,7 @@ pub fn ClusterForm(props: &ClusterFormProps) -> Html {
     let content = &draft::content(draft);
     let result = content.plan(draft.base.as_deref());
     // The form is complete if it comes from an address, or was filled in before the app started.
-    let is_starter = is_new && draft.texts.is_empty();
+    let is_starter = is_new && draft::is_example(&draft.texts);
     let submit = (is_new && !is_starter && result.is_ok())
         .then(|| sends::<(), _>(&onchange, Patch::new(|_| ())));
     let on_mount = submit.clone();

@@ -20,6 +20,7 @@ use crate::kit::{Icon, empty_state, link_field};
 use crate::state::{Action, STARTER_LINK, ViewState, Visit};
 pub use description::ClusterDescription;
 use description::id;
+pub use draft::is_example;
 pub use exports::DropZone;
 pub use form::ClusterForm;
 

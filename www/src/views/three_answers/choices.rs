@@ -58,11 +58,15 @@ fn Choices(props: &ChoicesProps) -> Html {
         let onclick = sends(&props.dispatch, Action::Preview(change));
         html! { <button type="button" class="no-print" aria-label={format!("Preview: {}", row.title)} {onclick}>{ "Preview" }</button> }
     };
-    html! { <div key="found">{ for found.text.iter().map(|text| choice_table(text, &preview)) }</div> }
+    html! { <div key="found">{ for found.text.iter().map(|text| choice_table(text, text.heading(), &preview)) }</div> }
 }
 
 /// The choices and their notes. `control` ends each row.
-pub fn choice_table(text: &ChoicesText, control: &dyn Fn(usize, &ChoiceText) -> Html) -> Html {
+pub fn choice_table(
+    text: &ChoicesText,
+    heading: &'static str,
+    control: &dyn Fn(usize, &ChoiceText) -> Html,
+) -> Html {
     let row = |(position, row): (usize, &ChoiceText)| {
         let headroom = match row.headroom {
             None => row.headroom_cell(),
@@ -86,12 +90,12 @@ pub fn choice_table(text: &ChoicesText, control: &dyn Fn(usize, &ChoiceText) -> 
     html! {
         <>
             if text.rows.is_empty() {
-                <h3>{ text.heading() }</h3>
+                <h3>{ heading }</h3>
             } else {
                 <table class="choices">
                     <thead>
                         <tr>
-                            <th scope="col"><h3>{ text.heading() }</h3></th>
+                            <th scope="col"><h3>{ heading }</h3></th>
                             <th scope="col">{ "You buy" }</th>
                             <th scope="col">{ "Result" }</th>
                             <th scope="col">{ format!("VMs of {}", text.vm_size) }</th>

@@ -5,6 +5,7 @@ use headroom_analysis::advice::fixes::{Action, Fix, HostPurchase};
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::capacity::gpus::gpus_needed_and_left;
 use headroom_assess::assess::checks::SummaryStatus;
+use headroom_assess::assess::checks::cpu::MAX_VCPUS_PER_CORE;
 use headroom_model::base::words::{alternatives, capitalized, counted, list};
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::units::count;
@@ -46,7 +47,7 @@ pub struct ChoiceText {
     pub purchase: String,
     /// The status afterward, if its condition holds.
     pub status: SummaryStatus,
-    /// The name of that status, with a hint at its condition.
+    /// The name of that status, with a hint at its condition or at a high CPU load.
     pub result: String,
     /// What must be confirmed for that status, as a clause.
     pub to_confirm: Option<String>,
@@ -75,11 +76,13 @@ impl ChoiceText {
             _ => None,
         });
         let hint = match action.condition() {
-            _ if action.has_unknowns() => " if confirmed",
-            Some(_) => " if accepted",
-            None => "",
+            _ if action.has_unknowns() => " if confirmed".to_owned(),
+            Some(_) => " if accepted".to_owned(),
+            None => {
+                action.high_cpu_load().map(|load| format!(", CPU at {load}%")).unwrap_or_default()
+            }
         };
-        let hint = if summary.status.recovers() { hint } else { "" };
+        let hint = if summary.status.recovers() { hint.as_str() } else { "" };
         ChoiceText {
             title: text.title,
             details,
@@ -200,11 +203,19 @@ fn conditions(actions: &[&Action]) -> Vec<String> {
         }
     }
     let sentence = |(clause, numbers): (String, Vec<usize>)| {
+        let reason = if numbers.iter().all(|number| actions[number - 1].includes(&Fix::MeasureCpu))
+        {
+            format!(
+                " With over {MAX_VCPUS_PER_CORE} vCPUs per core, only a measured peak shows that."
+            )
+        } else {
+            String::new()
+        };
         if numbers.len() == actions.len() {
-            return format!("Confirm that {clause}.");
+            return format!("Confirm that {clause}.{reason}");
         }
         let numbers = alternatives(&Vec::from_iter(numbers.iter().map(usize::to_string)));
-        format!("If you choose fix {numbers}, first confirm that {clause}.")
+        format!("If you choose fix {numbers}, first confirm that {clause}.{reason}")
     };
     clauses.into_iter().map(sentence).collect()
 }

@@ -35,7 +35,9 @@ pub(super) fn line(action: &Action, before: Overview, effect: Option<String>) ->
     let sentences = [
         new_size(action),
         before.stopped_for_upgrade(action).map(stopped_vms),
-        load.map(|percent| format!("The CPUs would be {percent}% busy after a failure.")),
+        load.map(|percent| {
+            format!("The CPUs would be {percent}% busy after a failure, so check the peak load.")
+        }),
         worst(action).or(effect),
     ];
     let sentences = Vec::from_iter(sentences.into_iter().flatten());

@@ -4,6 +4,7 @@
 //! belongs to one step.
 
 use headroom_analysis::advice::fixes::{Action, Binding, Fix, Stage};
+use headroom_model::base::words::capitalized;
 use serde::{Deserialize, Serialize};
 
 use super::super::proposal::{balancer_instruction, has_automated_drs};
@@ -141,6 +142,25 @@ pub fn title(action: &Action) -> String {
 pub fn free_steps_title(action: &Action) -> Option<String> {
     let text = FixText::new(action);
     (!text.steps.is_empty()).then_some(text.title)
+}
+
+/// Every step in order and in a few words, without a period. A title can merge or omit some.
+pub fn step_titles(action: &Action) -> Vec<String> {
+    let mut titles = Vec::new();
+    for (source, step) in ordered_steps(action) {
+        // The names of images and devices would keep the steps of several clusters from being equal.
+        let is_long = matches!(source, Source::Fix(Fix::ProvideAccess(_)))
+            || step.instruction.chars().count() > MAX_TITLE_LENGTH;
+        let title = if is_long {
+            capitalized(&titles::step_phrase(action, source))
+        } else {
+            step.instruction.trim_end_matches('.').to_owned()
+        };
+        if !titles.contains(&title) {
+            titles.push(title);
+        }
+    }
+    if titles.is_empty() { vec![title(action)] } else { titles }
 }
 
 /// The steps in order, with Pacemaker's dry run and its reaction.

@@ -9,7 +9,7 @@ use headroom_model::base::words::{list, vms};
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::{Memory, count, excerpt};
 
-use super::fix_text::FixText;
+use super::fix_text::{FixText, step_titles};
 
 /// The heading of the steps.
 pub const MEANWHILE: &str = "Until the hardware arrives";
@@ -19,20 +19,21 @@ pub fn meanwhile(overview: Overview) -> Vec<String> {
     overview.meanwhile().iter().map(|step| paragraph(overview, step)).collect()
 }
 
-/// The same steps in a few words each, without their gains.
+/// The same steps in a few words each, for the first page of a report.
 pub fn meanwhile_titles(overview: Overview) -> Vec<String> {
-    let title = |step: &InterimStep| match &step.measure {
-        Measure::FreeSteps(action) => FixText::new(action).title,
-        Measure::Prioritize => "Give the important VMs a high restart priority".to_owned(),
-        Measure::GiveUpLowPriority(_) => "Accept that VMs of low priority may stay down".to_owned(),
-        Measure::Shrink(smaller) => {
-            format!(
-                "Reduce the memory of {}, which takes a restart, if the peak use fits",
-                list(smaller.iter().map(|vm| excerpt(&vm.name)), usize::MAX)
-            )
-        }
+    let titles = |step: &InterimStep| {
+        let title = match &step.measure {
+            Measure::FreeSteps(action) => return step_titles(action),
+            Measure::Prioritize => "Give the important VMs a high restart priority",
+            Measure::GiveUpLowPriority(_) => "Accept that VMs of low priority may stay down",
+            Measure::Shrink(_) => {
+                "Check the peak use of the oversized VMs that the cluster's page names, and reduce \
+                 their memory. Each of them must restart"
+            }
+        };
+        vec![title.to_owned()]
     };
-    overview.meanwhile().iter().map(title).collect()
+    overview.meanwhile().iter().flat_map(titles).collect()
 }
 
 fn paragraph(overview: Overview, step: &InterimStep) -> String {

@@ -45,7 +45,8 @@ pub use choices::{ChoiceText, ChoicesText};
 pub use effect::effect;
 pub(super) use fix_text::ordered_steps;
 pub use fix_text::{
-    FixStep, FixText, free_steps_title, sentences as action_sentences, title as action_title,
+    FixStep, FixText, free_steps_title, sentences as action_sentences, step_titles,
+    title as action_title,
 };
 pub(super) use fixes::{ADD_A_HOST, COMPLETE_INVENTORY};
 pub use fixes::{confirmations, numbered_fixes, recommendations};

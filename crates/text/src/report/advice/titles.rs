@@ -28,16 +28,7 @@ pub(super) fn title<'a>(action: &Action, sources: impl Iterator<Item = Source<'a
     let (purchases, others): (Vec<_>, Vec<_>) = sources.partition(is_purchase);
     let (mut phrases, sources) = (Vec::new(), purchases.into_iter().chain(others));
     for source in sources {
-        let phrase = match source {
-            Source::Balancer(_) if has_automated_drs(&action.then.plan) => {
-                "add DRS rules".to_owned()
-            }
-            Source::Balancer(_) => "turn off the balancer".to_owned(),
-            Source::Fix(Fix::Buy(bought)) => {
-                format!("buy {}", new_hosts(&action.then.plan, bought))
-            }
-            Source::Fix(fix) => fix_phrase(fix),
-        };
+        let phrase = step_phrase(action, source);
         if !phrases.contains(&phrase) {
             phrases.push(phrase);
         }
@@ -55,6 +46,16 @@ pub(super) fn title<'a>(action: &Action, sources: impl Iterator<Item = Source<'a
     capitalized(&list(phrases, usize::MAX))
 }
 
+/// One step in a few words.
+pub(super) fn step_phrase(action: &Action, source: Source) -> String {
+    match source {
+        Source::Balancer(_) if has_automated_drs(&action.then.plan) => "add DRS rules".to_owned(),
+        Source::Balancer(_) => "turn off the balancer".to_owned(),
+        Source::Fix(Fix::Buy(bought)) => format!("buy {}", new_hosts(&action.then.plan, bought)),
+        Source::Fix(fix) => fix_phrase(fix),
+    }
+}
+
 /// Whether the phrase of a fix has everything that one needs in order to make it.
 pub(super) fn is_complete_phrase(fix: &Fix) -> bool {
     match fix {
@@ -63,6 +64,7 @@ pub(super) fn is_complete_phrase(fix: &Fix) -> bool {
         _ => matches!(
             fix,
             Fix::EnableHa
+                | Fix::EnableHostMonitoring
                 | Fix::AddMemory(_)
                 | Fix::Buy(_)
                 | Fix::SetScheduler(_)
@@ -83,7 +85,8 @@ pub(super) fn fix_phrase(fix: &Fix) -> String {
         }
     };
     let phrase = match fix {
-        Fix::EnableHa | Fix::ProtectVms | Fix::EnableHostMonitoring => "enable HA",
+        Fix::EnableHa | Fix::ProtectVms => "enable HA",
+        Fix::EnableHostMonitoring => "enable host monitoring",
         Fix::RestoreHosts { .. } | Fix::Return(_) => "return hosts to service",
         Fix::AwaitRebuild(_) | Fix::RepairVolumes(_) => "let the storage rebuild",
         Fix::CorrectFinding(_) => "correct the import's findings",

@@ -2,6 +2,9 @@
 
 use headroom_analysis::advice::fixes::{Condition, Fix, Tie};
 use headroom_analysis::analysis::overview::{Overview, SecondPlan};
+use headroom_assess::assess::checks::cpu::{
+    MAX_VCPUS_PER_CORE, exceeds_default_ratio, lacks_cores,
+};
 use headroom_assess::assess::checks::{Check, CheckState, RestartEffect, Summary};
 use headroom_model::base::words::list;
 use headroom_model::model::CheckKind;
@@ -134,6 +137,9 @@ pub(super) fn concerns(
             _ => &check.finding,
         };
         let mut text = with_shortage(overview, check, text);
+        if text == check.finding && is_above_default_ratio(overview, check) {
+            text = format!("{text} Above {MAX_VCPUS_PER_CORE}:1, measure the peak load.");
+        }
         if let Some(second) = overview.leading_plan().filter(|_| !text.is_empty()) {
             text = format!("{}: {text}", without_condition(second));
         }
@@ -142,6 +148,14 @@ pub(super) fn concerns(
         }
     }
     lines
+}
+
+/// Whether the finding of this check is a vCPU-to-core ratio that only the default limit rejects.
+fn is_above_default_ratio(overview: Overview, check: &Check) -> bool {
+    let (plan, cluster) = (overview.plan(), &overview.assessment().cluster);
+    check.kind == CheckKind::Cpu
+        && exceeds_default_ratio(plan, cluster)
+        && !lacks_cores(plan, cluster)
 }
 
 /// What the headline's check lacks, unless a fix or the memory line is the answer.
