@@ -18,6 +18,7 @@
 //! - A set closes at most one node to the VM for each other member.
 //!
 //! If these least gains exceed the failed nodes' demand for every VM, running or not, each VM finds a node.
+//! VMs of a lower priority are assigned later, so the argument for each priority leaves them out.
 //!
 //! # The default strategy
 //!
@@ -25,6 +26,7 @@
 //! assigned so far, so its lead over another node is at most its number of VMs.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use headroom_solver::cluster::{Dimension, HostIndex};
 
@@ -53,7 +55,12 @@ pub(in crate::scheduler) fn conditions(
         return Some(vec![by_count(layout, cib, max_failed)?]);
     }
     let scarce = (0..Dimension::COUNT).find(|attribute| runs_out_first(layout, cib, *attribute))?;
-    by_capacity(layout, cib, scarce)
+    let (mut conditions, mut highest) = (Vec::new(), i64::MAX);
+    for lowest in cib.tier_priorities() {
+        conditions.extend(by_capacity(layout, cib, scarce, lowest..highest)?);
+        highest = lowest;
+    }
+    Some(conditions)
 }
 
 fn permits(layout: &Layout, allowed: Option<usize>, host: HostIndex) -> bool {
@@ -102,15 +109,23 @@ struct Residents {
     displaceable: i64,
 }
 
-/// The bound for strategies that check capacity, with one condition for each class of VM. The
-/// module documentation defines the gains.
-fn by_capacity(layout: &Layout, cib: &Cib, scarce: usize) -> Option<Vec<Condition>> {
+/// The bound for strategies that check capacity, with one condition for each class of VM that has
+/// one of these priorities. The module documentation defines the gains.
+fn by_capacity(
+    layout: &Layout,
+    cib: &Cib,
+    scarce: usize,
+    priorities: Range<i64>,
+) -> Option<Vec<Condition>> {
     let mut nodes = vec![Residents::default(); cib.node_count()];
     // The largest demand for each combination of possible owners and number of partners.
     let mut victims: BTreeMap<(Option<usize>, usize), i64> = BTreeMap::new();
     for (index, profile) in cib.profiles.iter().enumerate() {
+        if i64::from(profile.priority) < priorities.start {
+            continue;
+        }
         let (node, partners) = (&mut nodes[profile.home?], partners(cib, index));
-        let victim = victims.entry((profile.allowed, partners)).or_default();
+        let mut largest_restart = 0;
         for resource in &cib.by_profile[index] {
             let (running, restarting) =
                 (cib.demand(*resource, false)[scarce], cib.demand(*resource, true)[scarce]);
@@ -118,7 +133,11 @@ fn by_capacity(layout: &Layout, cib: &Cib, scarce: usize) -> Option<Vec<Conditio
             node.restarting += restarting;
             node.largest = node.largest.max(running);
             node.displaceable += if partners > 1 { running } else { 0 };
-            *victim = restarting.max(*victim);
+            largest_restart = restarting.max(largest_restart);
+        }
+        if priorities.contains(&profile.priority.into()) {
+            let victim = victims.entry((profile.allowed, partners)).or_default();
+            *victim = largest_restart.max(*victim);
         }
     }
     let is_overdrawn = |host: HostIndex| cib.capacity(host).iter().any(|amount| *amount < 0);

@@ -59,7 +59,7 @@ impl Cib<'_> {
 
     /// The lowest priority of each tier. A rule across priorities lets a resource be assigned ahead
     /// of its turn, so all form one tier then.
-    fn tier_priorities(&self) -> Vec<i64> {
+    pub(super) fn tier_priorities(&self) -> Vec<i64> {
         let differ =
             |pair: &[usize]| self.profile(pair[0]).priority != self.profile(pair[1]).priority;
         if self.sets.iter().any(|set| set.members.windows(2).any(differ)) {
