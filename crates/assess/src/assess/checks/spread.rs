@@ -54,7 +54,10 @@ pub(super) fn check(
     let check = Check::new(
         concern.kind,
         CheckState::Unconfirmed,
-        format!("{} This is unconfirmed, because the host of each VM is not known and an even spread is assumed.", concern.finding),
+        format!(
+            "{} This is unconfirmed, because it assumes that the VMs are spread evenly.",
+            concern.finding
+        ),
     )
     .and(
         "The proposed placement passes this check, so adopt it or enter the current host of each \

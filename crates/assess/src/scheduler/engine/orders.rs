@@ -205,10 +205,12 @@ impl Engine<'_> {
         let layout = &self.layout;
         match model {
             SchedulerModel::Proxmox(manager) => {
-                let known = manager
-                    .recovery_order(layout, failed, 0)
-                    .filter(|vm| layout.simulator.has_known_turn(*vm));
-                let queue: Vec<VmIndex> = known.chain(order.iter().copied()).collect();
+                let mut queue = Vec::new();
+                if layout.simulator.without_known_turn().len() < layout.cluster.vms.len() {
+                    let all = manager.recovery_order(layout, failed, 0);
+                    queue.extend(all.filter(|vm| layout.simulator.has_known_turn(*vm)));
+                }
+                queue.extend_from_slice(order);
                 budget.spend((queue.len() + 1) * layout.cluster.hosts.len())?;
                 Some(manager.simulate(layout, failed, queue.into_iter()))
             }
