@@ -6,6 +6,7 @@
 
 use std::collections::BinaryHeap;
 
+use headroom_model::base::sorting::sort_by_key;
 use headroom_model::model::{PlatformId, StorageKind};
 use headroom_model::settings::workload::memory_in_use;
 use headroom_solver::cluster::sizing::restart_memory;
@@ -163,7 +164,7 @@ impl Simulation {
         let displaced = failed.iter().flat_map(|index| view.running[*index].iter().copied());
         let mut displaced: Vec<VmIndex> = displaced.filter(|vm| view.restarts(*vm)).collect();
         let size = |vm: &VmIndex| view.vm_amount(&self.restart_sizes, *vm);
-        displaced.sort_by_key(|vm| if self.is_largest_first { -size(vm) } else { size(vm) });
+        sort_by_key(&mut displaced, |vm| if self.is_largest_first { -size(vm) } else { size(vm) });
         displaced.into_iter().find(|vm| {
             free.peek_mut().is_none_or(|mut max_free| {
                 *max_free -= size(vm);

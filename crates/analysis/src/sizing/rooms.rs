@@ -4,6 +4,7 @@
 //! that it needs: a witness in a third location, and copies of the data in both rooms.
 
 use headroom_model::base::problem::Problem;
+use headroom_model::base::sorting::set_of;
 use headroom_model::edit::rooms::{ROOMS, survive_one_room, survives_one_room};
 use headroom_model::model::{
     FailureUnit, HostGroup, Plan, PlatformId, Protection, StorageKind, WitnessPlace,
@@ -16,8 +17,7 @@ use super::request::Request;
 
 /// Whether the new cluster must survive the loss of a room. `hosts` is empty unless they are given.
 pub(super) fn are_wanted(source: &Plan, request: &Request, hosts: &[HostGroup]) -> bool {
-    let sites =
-        std::collections::BTreeSet::from_iter(hosts.iter().filter_map(|host| host.site.as_ref()));
+    let sites = set_of(hosts.iter().filter_map(|host| host.site.as_ref()));
     sites.len() <= 2
         && (request.two_rooms || request.tolerate.is_none() && survives_one_room(source))
 }

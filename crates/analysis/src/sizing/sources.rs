@@ -1,7 +1,6 @@
 //! Prepares the plans whose VMs move, in the same way for counted and for given hosts.
 
-use std::collections::BTreeSet;
-
+use headroom_model::base::sorting::set_of;
 use headroom_model::model::{CheckKind, PlacementRule, Plan, PlanPart, RuleKind};
 
 /// A plan whose VMs leave its hosts.
@@ -30,7 +29,7 @@ pub(super) fn stores_on_hosts(plan: &Plan) -> bool {
 /// Drops the findings about networks that only some hosts have, because those limits are dropped too.
 fn drop_access_findings(plan: &mut Plan) {
     let limited = plan.vms.iter().filter(|vm| vm.is_bound_by_access());
-    let limited = BTreeSet::from_iter(limited.map(|vm| vm.name.clone()));
+    let limited = set_of(limited.map(|vm| vm.name.clone()));
     plan.import_notes.retain(|note| {
         note.check != CheckKind::Rules
             || note.vms.is_empty()

@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 
 use headroom_assess::assess::blocking_rules::one_per_host_rules;
 use headroom_model::base::problem::Problem;
+use headroom_model::base::sorting::inserted;
 use headroom_model::base::words::counted;
 use headroom_model::model::bounds::MAX_VMS;
 use headroom_model::model::{
@@ -341,8 +342,8 @@ pub(super) fn add_vms(plan: &mut Plan, source: &Plan, number: Option<u32>, hosts
         (rule.name, rule.by) = (unique_name(&rule.name), scope(rule.by));
         plan.rules.push(rule);
     }
-    let rule_names: BTreeSet<&String> = rules.iter().map(|rule| &rule.name).collect();
-    let used_names: BTreeSet<String> = plan.vms.iter().flat_map(VmGroup::member_names).collect();
+    let rule_names: BTreeSet<&String> = inserted(rules.iter().map(|rule| &rule.name));
+    let used_names: BTreeSet<String> = inserted(plan.vms.iter().flat_map(VmGroup::member_names));
     for vm in &source.vms {
         let mut new = VmGroup::new(&vm.name, Memory::ZERO, vm.vcpus);
         if vm.member_names().any(|name| used_names.contains(&name)) {

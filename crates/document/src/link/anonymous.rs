@@ -95,7 +95,7 @@ pub fn anonymized_with_prefix(plan: &Plan, vm_prefix: &str) -> Plan {
         rename_attributes(configuration);
     }
     let vms = plan.vms.iter().zip(&result.vms);
-    let vms = NameMap(vms.map(|(old, new)| (old.name.clone(), new.name.clone())).collect());
+    let vms = NameMap(inserted(vms.map(|(old, new)| (old.name.clone(), new.name.clone()))));
     for note in &mut result.import_notes {
         vms.rename(note.vms.iter_mut());
         rules.rename(note.rules.iter_mut());
@@ -117,7 +117,7 @@ fn rename_attributes(configuration: &mut Configuration) {
     let resource_amounts =
         configuration.resources.iter_mut().map(|resource| &mut resource.utilization);
     for amounts in node_amounts.chain(resource_amounts) {
-        *amounts = amounts.iter().map(|(name, amount)| (names.get(name), *amount)).collect();
+        *amounts = inserted(amounts.iter().map(|(name, amount)| (names.get(name), *amount)));
     }
 }
 
@@ -154,7 +154,7 @@ impl NameMap {
         let numbered = (1..).zip(names);
         let numbered = numbered
             .map(|(number, name): (u32, _)| (name.clone(), format!("{prefix}{number:0width$}")));
-        NameMap(numbered.collect())
+        NameMap(inserted(numbered))
     }
 
     /// Renames in place. Empty names stay empty, and dangling references become `unknown`.
@@ -187,7 +187,7 @@ fn rename_hosts(plan: &mut Plan) -> NameMap {
     let width = digit_count(sorted.len() as u64);
     let numbered = (1..).zip(sorted);
     let numbered = numbered.map(|(number, name): (u32, _)| (name, format!("host{number:0width$}")));
-    let name_map = NameMap(numbered.collect());
+    let name_map = NameMap(inserted(numbered));
     for mut group in std::mem::take(&mut plan.hosts) {
         let mut names = members(&group);
         name_map.rename(names.iter_mut());

@@ -1,8 +1,8 @@
 //! Removes the logged migrations that do not show a memory copy over the plan's transport.
 
-use std::collections::BTreeSet;
 use std::time::Duration;
 
+use headroom_model::base::sorting::set_of;
 use headroom_model::model::Plan;
 use headroom_model::settings::EffectiveNetwork;
 use headroom_model::settings::transport::TransportOption;
@@ -50,8 +50,7 @@ pub fn screen(plan: &Plan, logged: &[LoggedMigration]) -> Screened {
     let too_slow =
         usable.extract_if(.., |entry| is_too_slow(plan, &network, entry) == Some(true)).collect();
     drains::mark_shared(&network, &mut usable);
-    let mut seen =
-        BTreeSet::from_iter(plan.vms.iter().flat_map(member_names).chain([String::new()]));
+    let mut seen = set_of(plan.vms.iter().flat_map(member_names).chain([String::new()]));
     let names = usable.iter().map(|entry| entry.vm.clone());
     let unknown_vms = names.filter(|name| seen.insert(name.clone())).collect();
     Screened { usable, too_slow, other_transport, transport, unknown_vms }

@@ -12,7 +12,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::sorting::{inserted, sort_by_key};
 use headroom_model::model::{FailureUnit, VmGroup};
 
 use super::build::Builder;
@@ -73,7 +73,7 @@ impl Builder<'_> {
             locations.truncate(MAX_LOCATIONS);
             (rule, locations)
         });
-        anchors.collect()
+        inserted(anchors)
     }
 
     /// Whether any possible owner of `vm` is in `location`.

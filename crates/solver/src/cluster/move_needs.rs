@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use headroom_model::base::sorting::inserted;
 use headroom_model::model::{AccessLimits, Plan};
 
 use super::{Cluster, HostIndex, VmIndex};
@@ -22,7 +23,7 @@ impl MoveNeeds {
             ages.flat_map(|age| age.hosts.iter().map(|host| (host.clone(), age.newer_versions)));
         let limited = plan.vms.iter().enumerate().filter(|(_, vm)| vm.limited_by.needs_steps());
         let limits = limited.map(|(group, vm)| (group, vm.limited_by.clone()));
-        MoveNeeds { limits: Arc::new(limits.collect()), ages: Arc::new(ages.collect()) }
+        MoveNeeds { limits: Arc::new(inserted(limits)), ages: Arc::new(inserted(ages)) }
     }
 }
 

@@ -12,7 +12,7 @@ use headroom_analysis::analysis::overview::{Overview, SecondPlan};
 use headroom_assess::assess::checks::{Summary, SummaryStatus};
 use headroom_model::base::Status;
 use headroom_model::base::problem::Severity;
-use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::sorting::{inserted, sort_by_key};
 use headroom_model::base::words::{counted, list};
 use headroom_model::model::InventoryDate;
 use headroom_model::model::ProbeVm;
@@ -125,20 +125,16 @@ impl FleetCluster {
         let hosts = plan.hosts.iter().filter(|host| is_in_service(host));
         let vms = plan.vms.iter();
         let mut row = FleetCluster {
-            hosts: hosts
-                .map(|host| (host.name.clone(), host.memory.times(host.count.into())))
-                .collect(),
-            vms: vms
-                .map(|vm| {
-                    let memory = running_memory(analysis.policy(), vm);
-                    (vm.name.clone(), memory.times(vm.count.into()))
-                })
-                .collect(),
-            contacts: plan
-                .vms
-                .iter()
-                .filter_map(|vm| Some((vm.name.clone(), vm.contact.clone()?)))
-                .collect(),
+            hosts: inserted(
+                hosts.map(|host| (host.name.clone(), host.memory.times(host.count.into()))),
+            ),
+            vms: inserted(vms.map(|vm| {
+                let memory = running_memory(analysis.policy(), vm);
+                (vm.name.clone(), memory.times(vm.count.into()))
+            })),
+            contacts: inserted(
+                plan.vms.iter().filter_map(|vm| Some((vm.name.clone(), vm.contact.clone()?))),
+            ),
             inventory_date: plan.inventory_date,
             host_count: plan.host_count(),
             vm_count: plan.vm_count(),

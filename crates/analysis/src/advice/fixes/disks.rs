@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 
 use headroom_assess::assess::Assessment;
 use headroom_assess::assess::addition::with_probes;
+use headroom_model::base::sorting::inserted;
 use headroom_model::edit::rooms::survives_one_room;
 use headroom_model::model::{DiskBudget, FailureUnit, Plan, Protection, StorageKind};
 use headroom_model::units::{DiskSpace, Percent};
@@ -153,5 +154,5 @@ fn full_host_pools(plan: &Plan) -> Option<BTreeMap<usize, u32>> {
         let assumed = assumed_drives(plan).filter(|_| pool_index == 0);
         Some((pool_index, assumed.or((drives > 0).then_some(drives))?))
     });
-    Some(full.collect())
+    Some(inserted(full))
 }

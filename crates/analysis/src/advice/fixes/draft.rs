@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::sorting::inserted;
 use headroom_model::model::{Assumable, Plan};
 
 use super::super::recommendation::edit::{EditedPlan, assumption};
@@ -92,7 +93,7 @@ impl<'a> Draft<'a> {
             }
         }
         let parts_of = |vms: &[String]| -> BTreeSet<usize> {
-            vms.iter().filter_map(|vm| by_vm.get(vm)).flatten().copied().collect()
+            inserted(vms.iter().filter_map(|vm| by_vm.get(vm)).flatten().copied())
         };
         let [old, new] = [&*self.recorded, &self.plan].map(|plan| plan.import_notes.clone());
         for (note, changes) in record::by_entry(&old, &new) {

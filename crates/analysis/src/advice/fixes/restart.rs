@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 
 use headroom_assess::assess::{Assessment, Basis};
 use headroom_assess::scheduler::{RestartState, supports_preferences};
+use headroom_model::base::sorting::inserted;
 use headroom_model::edit::names::vm_labels;
 use headroom_model::model::pacemaker::{CPU_ATTRIBUTE, Configuration};
 use headroom_model::model::{AfterFailure, CheckKind, Plan, PlatformId, Priority, Scheduler};
@@ -330,7 +331,7 @@ fn default_priority_from_size(baseline: Baseline, size: i64) -> BTreeSet<VmIndex
             && vm.to_restart[Dimension::Memory] >= size
             && baseline.plan.vms[vm.group].priority == Priority::Medium
     });
-    selected.map(|(index, _)| index).collect()
+    inserted(selected.map(|(index, _)| index))
 }
 
 /// The names of these VMs, and the changes that give them a high priority.

@@ -85,7 +85,7 @@ pub(super) fn left_down<'a>(fixes: impl IntoIterator<Item = &'a Fix>) -> BTreeSe
         Fix::LeaveDown { vms, .. } | Fix::LeaveBoundDown { vms, .. } => Some(vms),
         _ => None,
     });
-    names.flatten().collect()
+    inserted(names.flatten())
 }
 
 /// Resolves the findings about disks, devices and networks that concern only VMs which stay down.

@@ -6,10 +6,11 @@
 //! Invariant: the `reduced` cluster, in which some hosts are off, has the same hosts and VMs as the
 //! original, in the same order.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use headroom_assess::assess::checks::Check;
 use headroom_assess::assess::tested_placement;
+use headroom_model::base::sorting::set_of;
 use headroom_model::settings::Effort;
 use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement, Planned, Vm, VmIndex};
 use headroom_solver::placement::{self, Answer};
@@ -71,7 +72,7 @@ impl<'a> Constraints<'a> {
         };
         let classes = cluster.hosts_in_service();
         let classes = classes.filter_map(|host| cluster.host(host).processor);
-        let has_mixed_cpus = classes.collect::<BTreeSet<CpuClass>>().len() > 1;
+        let has_mixed_cpus = set_of(classes).len() > 1;
         if !has_mixed_cpus && cluster.exclusion_groups.is_empty() {
             return constraints;
         }
@@ -252,7 +253,7 @@ fn hosts_by_group(cluster: &Cluster, placement: &Placement) -> Vec<Vec<HostIndex
 /// The number of hosts, fault domains or sites that these hosts are in, whichever the group separates.
 fn count_places(cluster: &Cluster, group: u32, hosts: impl Iterator<Item = HostIndex>) -> usize {
     let places = hosts.map(|host| cluster.group_location(group, host));
-    places.collect::<BTreeSet<HostIndex>>().len()
+    set_of(places).len()
 }
 
 fn host_of(vm: &Vm, placement: &Placement) -> Option<HostIndex> {

@@ -5,7 +5,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use headroom_model::base::sorting::sort_by;
+use headroom_model::base::sorting::{inserted, sort_by};
 use headroom_model::model::{HostGroup, HostState, Plan, Power, member_name};
 use headroom_solver::cluster::{Cluster, HostIndex};
 
@@ -126,7 +126,7 @@ pub(super) fn defer_needed_hosts(
     constraints: &Constraints,
 ) -> Vec<HostIndex> {
     let hosts = cluster.hosts.iter().map(|host| (host.group, host.member));
-    let indices: BTreeMap<(usize, u32), HostIndex> = hosts.zip(cluster.host_indices()).collect();
+    let indices: BTreeMap<(usize, u32), HostIndex> = inserted(hosts.zip(cluster.host_indices()));
     let (mut off, mut needed) = (Vec::new(), Vec::new());
     for host in order.iter().filter_map(|host_id| indices.get(host_id)) {
         off.push(*host);

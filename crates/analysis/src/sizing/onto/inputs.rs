@@ -2,9 +2,8 @@
 //!
 //! Invariant: every VM is in one source, and the sources start with the owners that have VMs.
 
-use std::collections::BTreeSet;
-
 use headroom_model::base::problem::Problem;
+use headroom_model::base::sorting::set_of;
 use headroom_model::base::words::{counted, list};
 use headroom_model::edit::conversion::has_known_product;
 use headroom_model::edit::names::{single_hosts, single_vms};
@@ -130,7 +129,7 @@ fn check_hosts(hosts: &[HostGroup], target: Target) -> Result<(), Problem> {
 fn arrivals(source: &Plan, target: &Plan) -> Plan {
     let mut plan = without_host_findings(source);
     if source == target || is_same_cluster(source, target) {
-        let present = BTreeSet::from_iter(target.vms.iter().flat_map(VmGroup::member_names));
+        let present = set_of(target.vms.iter().flat_map(VmGroup::member_names));
         plan.pin_cpu_load();
         plan.vms = source.vms.iter().flat_map(single_vms).collect();
         plan.vms.retain(|vm| !present.contains(&vm.name));
@@ -141,9 +140,8 @@ fn arrivals(source: &Plan, target: &Plan) -> Plan {
 /// Whether two plans describe one cluster, possibly at different times. Typed plans may share their
 /// host names by chance.
 pub(super) fn is_same_cluster(source: &Plan, target: &Plan) -> bool {
-    let host_names = |plan: &Plan| {
-        BTreeSet::from_iter(plan.hosts.iter().flat_map(single_hosts).map(|host| host.name))
-    };
+    let host_names =
+        |plan: &Plan| set_of(plan.hosts.iter().flat_map(single_hosts).map(|host| host.name));
     source.name == target.name
         && (source.has_own_name() || source.vms == target.vms)
         && source.host_count() == target.host_count()

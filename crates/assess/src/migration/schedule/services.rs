@@ -13,6 +13,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::sorting::inserted;
 use headroom_model::model::{Plan, Power, Service, Takeover};
 use headroom_model::settings::service::{EffectiveService, has_unsupported_disk};
 use headroom_solver::cluster::{Cluster, HostIndex, Placement, UnitIndex, VmIndex};
@@ -172,7 +173,7 @@ impl ServiceConstraints {
             let can_move = cluster.unit(node.unit).vms.iter().all(|vm| move_kind(*vm).is_some());
             !has_target || !can_move || move_kind(node.vm) != Some(MoveKind::Live)
         });
-        let interrupted = interrupted.map(|node| node.vm).collect();
+        let interrupted = inserted(interrupted.map(|node| node.vm));
         ServiceConstraints { services, interrupted }
     }
 

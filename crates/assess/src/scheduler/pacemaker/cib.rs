@@ -26,7 +26,6 @@ use super::choices::Choices;
 use super::imported::{Entry, ImportedConfig};
 use super::rules::{ColocationSet, colocation_sets, renumbered};
 use super::shortcuts::Shortcuts;
-use super::turns::in_rank_order;
 use crate::scheduler::layout::Layout;
 use crate::scheduler::order::StartOrder;
 
@@ -745,6 +744,15 @@ impl<'a> Cib<'a> {
                 || profile.has_owners()
         })
     }
+}
+
+/// The resources by their ranks.
+pub(super) fn in_rank_order(ranks: &[u32]) -> Vec<usize> {
+    let mut resources = vec![0; ranks.len()];
+    for (resource, rank) in ranks.iter().enumerate() {
+        resources[*rank as usize] = resource;
+    }
+    resources
 }
 
 /// Inserts a resource into a list that is in the order of the configuration.

@@ -378,10 +378,9 @@ impl ImportedConfig {
                 .filter(|membership| !covered.contains(membership))
                 .map(|(_, rule)| rule),
         );
-        self.groups_with_new_rules = memberships
-            .filter(|(_, rule)| new_rules.contains(rule))
-            .map(|(group, _)| group)
-            .collect();
+        self.groups_with_new_rules = inserted(
+            memberships.filter(|(_, rule)| new_rules.contains(rule)).map(|(group, _)| group),
+        );
     }
 
     /// Adds the imported orders. One between groups links the last member of the first group to the

@@ -5,7 +5,7 @@
 
 use headroom_solver::cluster::VmIndex;
 
-use super::cib::Cib;
+use super::cib::{Cib, in_rank_order};
 use super::settings::{Settings, Strategy};
 
 /// When each resource has its turn.
@@ -34,15 +34,6 @@ impl Turns {
         }
         Some((Turns::Listed(cib.by_priority(in_rank_order(&ranks))), settings))
     }
-}
-
-/// The resources by their ranks.
-pub(super) fn in_rank_order(ranks: &[u32]) -> Vec<usize> {
-    let mut resources = vec![0; ranks.len()];
-    for (resource, rank) in ranks.iter().enumerate() {
-        resources[*rank as usize] = resource;
-    }
-    resources
 }
 
 /// [`Settings::reversed`] for these ranks. Only a simple set can change its direction.

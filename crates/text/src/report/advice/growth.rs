@@ -5,6 +5,7 @@
 
 use headroom_analysis::advice::growth::GrowthAlternatives;
 use headroom_analysis::advice::{BracketEnd, Growth};
+use headroom_model::base::sorting::sort_by_key;
 use headroom_model::base::words::{capitalized, counted, vms};
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::count;
@@ -84,7 +85,7 @@ fn scenario_table(
     alternatives: &GrowthAlternatives,
 ) -> Table {
     let mut forecasts: Vec<&Growth> = alternatives.failures.iter().chain([target]).collect();
-    forecasts.sort_by_key(|growth| growth.failures);
+    sort_by_key(&mut forecasts, |growth| growth.failures);
     let row = |condition: String, growth: &Growth| {
         let last_month = growth.months.below.as_ref().map(|bound| bound.number);
         let full_month = growth.months.above.as_ref().map(|bound| month_label(bound.number));
