@@ -87,6 +87,9 @@ pub struct Arguments {
     typed: TypedOptions,
 }
 
+const PLANNED_SETTINGS: &str = "The saved plan counts the settings of this fix as made, and an update \
+    keeps those that the inventory lacks. Change them in the cluster before a job relies on the plan.";
+
 /// Writes the file.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let overrides =
@@ -121,8 +124,11 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     }
     let content = match kind {
         "plan" => {
-            let plan = document::decode(&file.text).map_err(refusal)?;
-            Content::Plans(save::plans::changed(&plan, &input.history, path)?)
+            let saved = document::decode(&file.text).map_err(refusal)?;
+            if fix.is_some() && saved.policy != plan.policy {
+                answer.messages.push(Message::warning(PLANNED_SETTINGS.to_owned()));
+            }
+            Content::Plans(save::plans::changed(&saved, &input.history, path)?)
         }
         _ => Content::Export(file.text),
     };

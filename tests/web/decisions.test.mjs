@@ -81,6 +81,19 @@ test('clusters in different datacenters stay separate, and a merge is listed onc
   assert.deepEqual(problems, []);
 });
 
+test('the client report names the growth of clusters that stay separate', async (t) => {
+  const { page, problems } = await openEstate(t);
+  await button(page, 'Size a replacement').click();
+  await page.locator('#sizing-memory-1').fill('512');
+  await page.getByLabel('Yearly growth').fill('10');
+  await page.locator('.sizing-separate table').getByText('VMs with growth').waitFor();
+  await calculated(page);
+  await button(page, 'Client report').click();
+  await page.getByText(/The options are for the VMs after \d+ years of 10% growth/).waitFor();
+  await page.getByText(/in 3 separate clusters, after \d+ years of 10% growth/).first().waitFor();
+  assert.deepEqual(problems, []);
+});
+
 test('an option that needs a third host orders no quorum device, and replaces the advice for today', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
   // Two hosts of 16 cores cannot carry a peak of 60 GHz after a failure.

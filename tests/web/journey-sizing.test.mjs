@@ -546,6 +546,10 @@ test('closing a link with edited options asks first, until a copy is saved', asy
   await field(page, 'Price per host, option 1').fill('9000');
   await page.waitForFunction((old) => !location.hash.startsWith(old), hash);
   assert.equal(await asks(), true);
+  await page.evaluate(() => { location.hash = '#example&/overview'; });
+  await button(page, 'Save a copy').waitFor({ state: 'detached' });
+  assert.equal(await asks(), true, 'another plan is open');
+  await page.goBack();
   await button(page, 'Save a copy').click();
   await page.waitForFunction(() => /hostprice=9000/.test(storedPlan()));
   assert.equal(await asks(), false);

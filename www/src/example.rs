@@ -87,7 +87,7 @@ pub static EXAMPLES: [Example; 11] = [
     example!(
         "guests-beside-a-physical-server",
         "A guest that stands in for a physical server",
-        "A test setup in which a pass-through disk binds the VM to its host"
+        "A VM and a server that form a guest cluster, with an unsupported shared disk"
     ),
     example!(
         "sixteen-nodes-2008",

@@ -374,3 +374,47 @@ fn a_refused_script_has_the_reason_of_the_answer() {
     assert!(unplaced.stderr.contains("needs the current host of each VM"), "{unplaced:?}");
     assert_eq!([full.status, unplaced.status], [2, 2]);
 }
+
+#[test]
+fn the_script_of_a_drain_stops_if_the_host_must_not_reboot() {
+    for (third_host, must_keep_running) in [("offline", true), ("in-service", false)] {
+        let host =
+            |name, state| json!({"name": name, "memoryMib": 65_536, "cores": 16, "state": state});
+        let plan = json!({
+            "format": "headroom-plan", "version": 3, "platform": "proxmox-ve",
+            "hosts": [host("a", "in-service"), host("b", "in-service"), host("c", third_host)],
+            "vms": [{"name": "web", "memoryMib": 4096, "vcpus": 2, "currentHosts": ["b"]}]
+        });
+        let result = support::json(&run_what_if(&plan, "--drain b"));
+        let script = result["script"].as_str().unwrap();
+        assert_eq!(script.contains("Do not reboot or power off b."), must_keep_running, "{script}");
+    }
+}
+
+#[test]
+fn a_saved_fix_is_known_to_be_only_planned() {
+    let list = |gib: u32| {
+        let hosts = "Host,Cores,RAM (GB)\nhv1,24,128\nhv2,24,128\n\nVM,vCPU,RAM (GB),Host\n";
+        let vms = (0..10).map(|vm| format!("vm{vm},2,{gib},hv{}\n", 1 + vm % 2));
+        write_file(&format!("planned-{gib}.csv"), &(hosts.to_owned() + &String::from_iter(vms)))
+    };
+    let save = |name: &str, options: &[&str]| {
+        let file = write_file(name, "");
+        let output =
+            run("export", &[&["plan", "--fix", "1", "--save", &file], options].concat(), "");
+        (file, output.stderr)
+    };
+    let (bought, _) = save("planned-purchase.json", &[&list(16)]);
+    let update = run("assess", &[&bought, &list(16)], "").stderr;
+    assert!(update.contains("E3438"), "{update}");
+
+    let (_, warnings) = save("planned-ha.json", &[&list(8), "--set", "policy.haEnabled=false"]);
+    assert!(warnings.contains("settings of this fix"), "{warnings}");
+}
+
+#[test]
+fn a_further_failure_names_the_gpus_that_it_lacks() {
+    let options = "--hosts 4,512GiB,32,2 --vms 5,16GiB,4,1 --platform vsphere-8";
+    let output = run("assess", &Vec::from_iter(options.split(' ')), "").stdout;
+    assert!(output.contains("full, but there are too few GPUs"), "{output}");
+}

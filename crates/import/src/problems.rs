@@ -13,7 +13,6 @@ pub(crate) use headroom_model::model::PlanPart;
 use headroom_model::model::{CheckKind, NoteResult};
 use headroom_model::units::excerpt;
 
-use crate::headers::column_header::ColumnHeader;
 use crate::report::list_names;
 
 /// The maximum number of problems stored across all clusters. Beyond it, problems of a repeated
@@ -139,9 +138,21 @@ impl Problems {
     }
 
     /// Warns that the columns with these headers are ignored.
-    pub(crate) fn warn_about_ignored(&mut self, headers: Vec<String>) {
+    pub(crate) fn warn_about_ignored(&mut self, headers: Vec<String>, has_notes: bool) {
+        let action = if has_notes {
+            "Notes are not read as rules, so the result assumes that none limits where a VM runs. If \
+             one does, add a column “Anti-affinity”, “Possible owners” or “Bound to its host”. If \
+             another column is needed, give it a standard header."
+        } else {
+            "If such a column is needed, give it a standard header such as “VM”, “Host” or “vCPUs”."
+        };
         let position = self.entries.len();
-        self.push(ignored_warning(&headers));
+        self.push(Problem::warning(
+            code::IGNORED_COLUMNS,
+            Place::Text,
+            ignored_cause(&headers),
+            action,
+        ));
         if let Some(entry) = self.entries.get_mut(position) {
             entry.names = headers;
         }
@@ -154,7 +165,7 @@ impl Problems {
                 && entry.names.iter().any(|name| name == header);
             if is_listed {
                 entry.names.retain(|name| name != header);
-                entry.problem = ignored_warning(&entry.names);
+                entry.problem.cause = ignored_cause(&entry.names);
             }
             !(is_listed && entry.names.is_empty())
         });
@@ -377,23 +388,9 @@ impl Problems {
     }
 }
 
-fn ignored_warning(headers: &[String]) -> Problem {
-    let action = if headers.iter().any(|header| ColumnHeader::new(header).names_notes()) {
-        "Notes are not read as rules, so the result assumes that none limits where a VM runs. If \
-         one does, add a column “Anti-affinity”, “Possible owners” or “Bound to its host”. If \
-         another column is needed, give it a standard header."
-    } else {
-        "If such a column is needed, give it a standard header such as “VM”, “Host” or “vCPUs”."
-    };
-    Problem::warning(
-        code::IGNORED_COLUMNS,
-        Place::Text,
-        format!(
-            "These columns are ignored: {}.",
-            list_names(&Vec::from_iter(headers.iter().map(String::as_str)))
-        ),
-        action,
-    )
+fn ignored_cause(headers: &[String]) -> String {
+    let headers = Vec::from_iter(headers.iter().map(String::as_str));
+    format!("These columns are ignored: {}.", list_names(&headers))
 }
 
 impl ReportedProblem {

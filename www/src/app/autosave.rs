@@ -102,7 +102,7 @@ impl Autosaver {
             |fleet: &FleetState| self.first_unsaved_cluster(fleet) < fleet.entries.len();
         model.documents().any(|document| self.is_changed(document))
             || model.documents().any(Document::has_unsaved_proposal)
-            || model.document().is_edited_link()
+            || model.documents().any(Document::is_edited_link)
             || model.clusters.as_ref().is_some_and(has_new_clusters)
             || self.pending_fleet_writes.get() > 0
             || with_library(|library| library.unsaved_count()) > 0

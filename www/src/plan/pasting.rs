@@ -10,7 +10,9 @@ use crate::browser::dom::number_at;
 use crate::browser::worker::send_detached;
 use crate::requests::inventory::ReadRows;
 use crate::requests::open::OpenResult;
-use crate::state::{Action, Edit, Notice, Paste, TableKind, is_table_with_headers, parse_cells};
+use crate::state::{
+    Action, Edit, Notice, Paste, TableKind, is_table_with_headers, keep_counts, parse_cells,
+};
 
 /// Pastes spreadsheet cells into the `shown` rows, from the focused cell on. Columns with headers
 /// are imported, and inserted below that cell.
@@ -40,12 +42,13 @@ pub fn on_paste(table: TableKind, shown: Rc<Vec<usize>>, inputs: &FormInputs) ->
 }
 
 fn import(text: String, table: TableKind, row: usize, inputs: &FormInputs) {
-    let dispatch = inputs.dispatch.clone();
-    let request = ReadRows { text, is_among_vms: table == TableKind::Vms };
+    let (dispatch, plan) = (inputs.dispatch.clone(), inputs.plan.clone());
+    let request = ReadRows { text: text.clone(), is_among_vms: table == TableKind::Vms };
     send_detached(request, Some(&inputs.plan), move |result| {
         let result = result.unwrap_or_else(OpenResult::worker_failed);
         match result.outcome {
-            Ok(imported) => {
+            Ok(mut imported) => {
+                keep_counts(&text, &plan, &mut imported);
                 // Append the rows to the other table if hosts were pasted among the VMs, or vice versa.
                 let (table, row) = match table.len(&imported) {
                     0 => (table.other(), usize::MAX),

@@ -43,7 +43,7 @@ pub use groups::{TableKind, parse_cells};
 pub use messages::{InvalidInput, Message, Messages};
 pub use model::{Freshness, Model};
 pub use notice::{Notice, NoticeButton, Tone};
-pub use paste::{Paste, is_table_with_headers};
+pub use paste::{Paste, is_table_with_headers, keep_counts};
 pub use patch::Patch;
 pub use proposal::{PREVIEW_ROUTE, Proposal, ProposalAction, ProposedChange};
 pub use proposal_slot::ProposalSlot;

@@ -4,7 +4,7 @@ use headroom_model::base::Lookup;
 use headroom_model::base::size_table::{Role, memory_unit, starts_with_digit};
 use headroom_model::base::words::counted;
 use headroom_model::edit::references::follow_renames;
-use headroom_model::model::Plan;
+use headroom_model::model::{Plan, member_name};
 
 use super::TableKind;
 
@@ -13,10 +13,37 @@ const ROLES: [Option<Role>; 4] = [None, Some(Role::Count), Some(Role::Memory), S
 /// The headers of a column of names.
 const NAME_HEADERS: [&str; 5] = ["name", "vm", "vm name", "host", "host name"];
 
+fn headers(text: &str) -> impl Iterator<Item = &str> {
+    let first = text.lines().next().unwrap_or_default();
+    first.split(['\t', ',', ';']).map(|header| header.trim().trim_matches('"'))
+}
+
+/// Lets each row that was read from `text` keep the count of the row that it replaces in `plan`, unless
+/// the text has counts or lists the members of that row.
+pub fn keep_counts(text: &str, plan: &Plan, read: &mut Plan) {
+    if headers(text).any(|header| Role::from_header(header) == Some(Role::Count)) {
+        return;
+    }
+    for old in plan.hosts.iter().filter(|old| old.count > 1) {
+        let is_listed =
+            read.hosts.iter().any(|new| new.name == member_name(&old.name, old.count, 1));
+        for new in read.hosts.iter_mut().filter(|new| !is_listed && new.name == old.name) {
+            new.count = old.count;
+        }
+    }
+    for old in plan.vms.iter().filter(|old| old.count > 1) {
+        let is_listed = read.vms.iter().any(|new| new.name == member_name(&old.name, old.count, 1));
+        for new in read.vms.iter_mut().filter(|new| !is_listed && new.name == old.name) {
+            (new.count, new.current_hosts, new.ids) =
+                (old.count, old.current_hosts.clone(), old.ids.clone());
+        }
+    }
+}
+
 /// Whether a text has several columns under headers, so that it is read as a file would be.
 pub fn is_table_with_headers(text: &str) -> bool {
     let Some((first, rest)) = text.trim_end().split_once('\n') else { return false };
-    let headers = || first.split(['\t', ',', ';']).map(|header| header.trim().trim_matches('"'));
+    let headers = || headers(first);
     let has_names = headers().any(|header| NAME_HEADERS.contains(&&*header.to_lowercase()));
     let is_above_numbers = |(column, header): (usize, &str)| {
         let mut cells = rest.lines().map(|line| line.split('\t').nth(column));
@@ -179,6 +206,25 @@ mod tests {
         {
             assert!(!is_table_with_headers(text), "{text}");
         }
+    }
+
+    #[test]
+    fn a_row_that_is_pasted_under_headers_keeps_its_count_unless_the_text_has_one() {
+        let mut plan = cluster();
+        (plan.hosts[0].name, plan.hosts[0].count) = ("node1".to_owned(), 7);
+        (plan.vms[0].name, plan.vms[0].count) = ("web1".to_owned(), 16);
+        let counts = |text: &str, numbers: &[u32]| {
+            let mut read = Plan::empty("", PlatformId::Proxmox);
+            for number in numbers {
+                read.hosts.push(HostGroup::new(&format!("node{number}"), Memory::from_gib(512), 8));
+                read.vms.push(VmGroup::new(&format!("web{number}"), Memory::from_gib(64), 2));
+            }
+            keep_counts(text, &plan, &mut read);
+            [read.hosts[0].count, read.vms[0].count]
+        };
+        assert_eq!(counts("Name\tMemory", &[1]), [7, 16]);
+        assert_eq!(counts("Name\tMemory", &[1, 2]), [1, 1]);
+        assert_eq!(counts("Name\tCount\tMemory", &[1]), [1, 1]);
     }
 
     #[test]

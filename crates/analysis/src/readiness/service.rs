@@ -38,7 +38,7 @@ pub(super) const CHECKS: &[Check] = &[
         "S2",
         Error,
         "Guest clusters use a supported type of shared disk",
-        "A pass-through disk binds a node to its host, and some disk types prevent backups and \
+        "A pass-through disk can bind a node to its host, and some disk types prevent backups and \
          migration.",
         "Changing the disk type interrupts the guest cluster. Use a VHD set (2016), a shared \
          VHDX (2012 R2), iSCSI, virtual Fibre Channel or an SMB share. With a physical node, only \

@@ -203,7 +203,9 @@ impl Inventory {
         }
         if !ignored.is_empty() {
             let last = self.problems.mark();
-            self.problems.warn_about_ignored(ignored.into_iter().map(str::to_owned).collect());
+            let has_notes = ignored.iter().any(|header| ColumnHeader::new(header).names_notes());
+            let ignored = ignored.into_iter().map(str::to_owned).collect();
+            self.problems.warn_about_ignored(ignored, has_notes);
             self.problems.move_before(last, mark);
         }
     }

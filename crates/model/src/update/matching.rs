@@ -196,7 +196,9 @@ impl Match {
         if parts.is_empty() {
             return "The input adds to the plan.".to_owned();
         }
-        format!("The input has {}{caveat}.", parts.join(" and "))
+        let has_only_vms = self.hosts.common == 0 && self.vms.common > 0;
+        let separator = if has_only_vms { ", but it has " } else { " and " };
+        format!("The input has {}{caveat}.", parts.join(separator))
     }
 
     fn rank(self) -> impl Ord {

@@ -8,6 +8,7 @@ use headroom_analysis::advice::transition::{check_fix, check_proposal};
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::what_if::WhatIf;
 use headroom_model::edit::names::members;
+use headroom_model::edit::record_entries;
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
 use headroom_text::report::advice::FixText;
@@ -78,7 +79,11 @@ pub fn for_fix(plan: &Plan, fix: &Action, kind: &str, effort: Effort) -> Option<
         }
         "restart-preferences" => preferences_between(plan, &fix.stored_plan(plan)?, effort),
         "placement" => Some(placement_file(plan, &*check_fix(plan, fix, effort)?)),
-        _ => from_analysis(&Analysis::new(&fix.stored_plan(plan)?, effort), kind),
+        _ => {
+            let mut fixed = fix.stored_plan(plan)?;
+            record_entries(plan, &mut fixed);
+            from_analysis(&Analysis::new(&fixed, effort), kind)
+        }
     }
 }
 

@@ -5,6 +5,7 @@ use headroom_analysis::what_if::prerequisites::Prerequisite;
 use headroom_model::base::words::list;
 use headroom_text::report::what_if::instructions::{after_moves, first_step};
 use headroom_text::report::what_if::maintenance_mode::{evacuates_vsan, removal, start_command};
+use headroom_text::report::what_if::reboot_warning;
 
 use super::commands::{Departure, Runbook, Task, VmName};
 use super::steps;
@@ -25,6 +26,7 @@ pub(super) fn runbook(result: &WhatIf) -> Runbook {
     let (automatic, single): (Vec<Task>, Vec<Task>) =
         moves.partition(|task| matches!(task, Task::Move(step) if step.is_automatic));
     let prerequisites = result.prerequisites();
+    runbook.tasks.extend(reboot_warning(result, &emptied_hosts(result)).map(Task::Manual));
     runbook.tasks.extend(prerequisites.iter().filter_map(|step| manual_step(result, step)));
     runbook.tasks.extend(single);
     runbook.tasks.extend(after_moves(result).iter().map(|step| Task::Manual(step.text())));
@@ -40,8 +42,12 @@ pub(super) fn runbook(result: &WhatIf) -> Runbook {
     runbook
 }
 
+fn emptied_hosts(result: &WhatIf) -> String {
+    list(result.request().emptied.iter().cloned(), usize::MAX)
+}
+
 fn purpose(result: &WhatIf) -> Vec<String> {
-    let emptied = list(result.request().emptied.iter().cloned(), usize::MAX);
+    let emptied = emptied_hosts(result);
     match removal(result) {
         Some(removal) => vec![format!("This script empties {emptied}."), removal.text()],
         None => vec![format!("This script empties {emptied} for maintenance.")],

@@ -151,12 +151,7 @@ pub fn what_if(result: &WhatIf) -> TextSection {
         Some(Block::Table(step_table(caption, steps, moves)))
     };
     let note = |step: Instruction| Block::Note(step.text());
-    blocks.extend(result.reboot_obstacle.iter().map(|check| {
-        Block::Note(format!(
-            "Do not reboot or power off the drained hosts. If you do: {}",
-            check.finding
-        ))
-    }));
+    blocks.extend(reboot_warning(result, "the drained hosts").map(Block::Note));
     blocks.extend(instructions::before_moves(result).into_iter().map(note));
     blocks.extend(table(
         &counted(single_moves.len() as u64, "step", "steps, in order"),
@@ -180,6 +175,12 @@ pub fn what_if(result: &WhatIf) -> TextSection {
     }
     blocks.extend(instructions::assumed_placement_note(result).map(Block::Note));
     TextSection { headline: headline(result), blocks }
+}
+
+/// Why the drained hosts must keep running, if they must. `hosts` names them.
+pub fn reboot_warning(result: &WhatIf, hosts: &str) -> Option<String> {
+    let check = result.reboot_obstacle.as_ref()?;
+    Some(format!("Do not reboot or power off {hosts}. If you do: {}", check.finding))
 }
 
 /// What limits the slowest live migration among the steps.

@@ -11,6 +11,7 @@ use headroom_text::report::change::ChangeLine;
 use headroom_text::report::what_if::headlines::{Headline, answer, name_list};
 use headroom_text::report::what_if::instructions::{Instruction, assumed_placement_note};
 use headroom_text::report::what_if::maintenance_mode::departure_instructions;
+use headroom_text::report::what_if::reboot_warning;
 use serde::{Deserialize, Serialize};
 
 use super::board::board_after;
@@ -64,9 +65,7 @@ impl Departure {
                 steps.moves.steps.iter().map(|step| steps.assessment.cluster.unit(step.unit));
             units.flat_map(|unit| unit.vms.iter().copied())
         });
-        let reboot_warnings = result.reboot_obstacle.iter().map(|check| {
-            format!("Do not reboot or power off {hosts}. If you do: {}", check.finding)
-        });
+        let reboot_warnings = reboot_warning(result, &hosts).into_iter();
         Departure {
             event,
             headline: answer(result),

@@ -3,6 +3,7 @@
 use headroom_model::base::words::counted;
 use headroom_model::model::{SizingInput, SizingOption};
 use headroom_text::report::sizing::separate::Total;
+use headroom_text::report::sizing::separate::included_growth;
 use yew::prelude::*;
 
 use super::columns::{Column, use_results};
@@ -94,9 +95,14 @@ pub fn options_of_clusters(fleet: &FleetState) -> Vec<SizingOption> {
 
 /// A sentence for each option, for the first page of a report.
 pub fn option_summary(options: &[Column]) -> Html {
+    let parts = options.iter().filter_map(Column::sizing).flat_map(|answer| &answer.parts);
+    let growth = included_growth(parts.map(|part| &part.row));
     html! {
         if !options.is_empty() {
             <p>{ "These replacement options were compared. The shopping list has one only where it was chosen." }</p>
+            if let Some(growth) = growth {
+                <p>{ format!("The options are for the VMs {growth}. All other results and fixes are for today's VMs.") }</p>
+            }
             { bullets(options.iter().filter_map(summary_sentence)) }
             if answers(options).iter().any(|(_, answer)| !answer.warnings.is_empty()) {
                 <p><b>{ "The real need may be higher. " }</b>{ "See the warnings under Replacement options." }</p>

@@ -2,7 +2,7 @@
 
 use headroom_analysis::analysis::overview::{DomainFailure, Overview};
 use headroom_analysis::capacity::memory_sum::MemorySum;
-use headroom_assess::assess::checks::{Check, CheckState, SummaryStatus, words};
+use headroom_assess::assess::checks::{Check, CheckState, LimitingVm, SummaryStatus, words};
 use headroom_model::base::words::{are, capitalized, counted, list, vms};
 use headroom_model::model::{CheckKind, FailureUnit, HostState, MemoryBasis, Plan};
 use headroom_model::settings::EffectivePolicy;
@@ -111,19 +111,20 @@ fn cluster_stop(health: ClusterHealth) -> Option<&'static str> {
 /// Why a failure is not tolerated although the memory adds up, as a clause.
 fn obstacle(check: &Check) -> String {
     let fails = check.state == CheckState::Fail;
+    // The check reports one VM, and an unnamed one would read as a count.
+    let some =
+        |vm: &LimitingVm| format!("{}{}", if vm.is_unnamed { "at least " } else { "" }, vm.name);
     match (check.kind, &check.vm) {
         (_, Some(vm)) if vm.lacks.is_none() => format!("no remaining host may run {}", vm.name),
         (_, Some(vm)) if vm.is_restricted => format!("too few hosts may run {}", vm.name),
-        (_, Some(vm)) if fails => format!("no host has capacity for {}", vm.name),
-        (_, Some(vm)) if vm.lacks == Some(Dimension::Memory) => {
-            // The check reports one VM, and an unnamed one would read as a count.
-            format!(
-                "{}{} might find no host with enough memory",
-                if vm.is_unnamed { "at least " } else { "" },
-                vm.name
-            )
+        (_, Some(vm)) if fails && vm.lacks == Some(Dimension::GpuParts) => {
+            "there are too few GPUs".to_owned()
         }
-        (_, Some(vm)) => format!("{} might find no host to restart on", vm.name),
+        (_, Some(vm)) if fails => format!("no host has capacity for {}", some(vm)),
+        (_, Some(vm)) if vm.lacks == Some(Dimension::Memory) => {
+            format!("{} might find no host with enough memory", some(vm))
+        }
+        (_, Some(vm)) => format!("{} might find no host to restart on", some(vm)),
         (CheckKind::Quorum, _) if fails => QUORUM_LOST.to_owned(),
         (CheckKind::Storage, _) if fails => DATA_LOST.to_owned(),
         (CheckKind::Cpu, _) => "there is too little CPU".to_owned(),

@@ -17,6 +17,7 @@ use super::options::{
 use super::setup::prerequisites;
 use super::status::reason;
 use super::tables::{NONE, without_empty_columns};
+use super::terms::growth;
 use crate::report::blocks::{Cell, Row, Table};
 
 /// The result for one cluster.
@@ -28,6 +29,8 @@ pub struct ClusterRow {
     pub datacenter: Option<String>,
     /// The number of VMs.
     pub vms: u64,
+    /// The growth that this number includes, as in `after 3 years of 10% growth`.
+    pub growth: Option<String>,
     /// The number of hosts.
     pub hosts: u64,
     /// The hosts with their size.
@@ -75,7 +78,7 @@ impl ClusterRow {
             })
             .map(|needs| {
                 format!(
-                    "With {}, it also needs {}.",
+                    "As a cluster of {}, it also needs {}.",
                     counted(plan.host_count(), "host", "hosts"),
                     list(needs, usize::MAX)
                 )
@@ -84,6 +87,7 @@ impl ClusterRow {
             name: cluster.name.clone(),
             datacenter: cluster.datacenter.clone(),
             vms: fit.demand().vms,
+            growth: growth(fit.demand()),
             hosts: others.iter().chain([plan]).map(Plan::host_count).sum(),
             hardware: all_hosts(plan, others),
             status: Some(status),
@@ -114,6 +118,7 @@ impl ClusterRow {
             name: cluster.name.clone(),
             datacenter: cluster.datacenter.clone(),
             vms: design.vms,
+            growth: None,
             hosts: design.hosts(),
             hardware: all_hosts(first, others),
             status: Some(design.summary.status),
@@ -167,6 +172,11 @@ impl Total {
     }
 }
 
+/// [`ClusterRow::growth`] of the rows that have it.
+pub fn included_growth<'a>(rows: impl IntoIterator<Item = &'a ClusterRow>) -> Option<&'a str> {
+    rows.into_iter().find_map(|row| row.growth.as_deref())
+}
+
 /// The column of an option for all its clusters. `figures` has those of each cluster with a result.
 pub fn total_figures(rows: &[ClusterRow], figures: &[&OptionFigures]) -> Option<OptionFigures> {
     let (total, first) = (Total::new(rows), *figures.first()?);
@@ -174,6 +184,7 @@ pub fn total_figures(rows: &[ClusterRow], figures: &[&OptionFigures]) -> Option<
     let status = statuses.filter(|status| *status != SummaryStatus::NotApplicable).min();
     let status = status.unwrap_or(SummaryStatus::NotApplicable);
     let clusters = format!("{} separate clusters", count(rows.len() as u64));
+    let growth = included_growth(rows).map_or(String::new(), |growth| format!(", {growth}"));
     let sums = [
         (HOSTS, format!("{} in {clusters}", counted(total.hosts, "host", "hosts"))),
         (FAILURES, total.result()),
@@ -182,7 +193,7 @@ pub fn total_figures(rows: &[ClusterRow], figures: &[&OptionFigures]) -> Option<
     let prices = first.rows.iter().filter(|(label, _)| label == PRICES).cloned();
     let term = |term: &(String, String)| {
         let text = match term {
-            (label, _) if label == WORKLOAD => format!("{} in {clusters}", vms(total.vms)),
+            (label, _) if label == WORKLOAD => format!("{} in {clusters}{growth}", vms(total.vms)),
             (_, text) if figures.iter().all(|other| other.terms.contains(term)) => text.clone(),
             _ => "Differs by cluster".to_owned(),
         };
@@ -233,8 +244,8 @@ pub fn table(caption: &str, rows: &[ClusterRow]) -> Table {
         count(total.licensed_cores).into(),
         cost(total.cost),
     ]);
-    let headers =
-        ["Cluster", "Datacenter", "Running VMs", "Hosts", "Result", "Licensed cores", "Cost"];
+    let vms = if included_growth(rows).is_some() { "VMs with growth" } else { "Running VMs" };
+    let headers = ["Cluster", "Datacenter", vms, "Hosts", "Result", "Licensed cores", "Cost"];
     without_empty_columns(Table::new(caption, headers, rows.iter().map(cells).chain([last])))
 }
 

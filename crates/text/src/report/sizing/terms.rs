@@ -52,10 +52,14 @@ pub fn is_notable(text: &str) -> bool {
     ![NONE, NONE_ENTERED, BUILT_IN].contains(&text)
 }
 
+/// For example, `after 3 years of 10% growth`.
+pub(super) fn growth(demand: Demand) -> Option<String> {
+    let (rate, years) = demand.growth?;
+    Some(format!("after {} of {rate} growth", counted(years.into(), "year", "years")))
+}
+
 fn workload(demand: Demand) -> String {
-    let growth = demand.growth.map_or(String::new(), |(rate, years)| {
-        format!(", after {} of {rate} growth", counted(years.into(), "year", "years"))
-    });
+    let growth = growth(demand).map_or(String::new(), |growth| format!(", {growth}"));
     demand_phrase(demand.vms, demand.memory, demand.vcpus, demand.storage) + &growth
 }
 
