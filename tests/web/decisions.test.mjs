@@ -129,7 +129,7 @@ test('the first page names a busy CPU and every step, and an unconfirmed CPU has
   for (const part of [/Busy Not safe .* \d+% 95% .*enable HA.* enable host monitoring/, /Wide Not safe .* \d+% 20% /, /CPUs of Busy \(95%\) very busy/, /Busy: Enable HA for the cluster\..*Busy: Enable host monitoring\./]) {
     assert.match(inOneLine([first]), part);
   }
-  for (const part of [/Safe, CPU at 95%/, /ratio is 10:1 if 1 host fails\. Above 8:1, measure the peak load/, /Safe if confirmed.*over 8 vCPUs per core/]) {
+  for (const part of [/Tight, CPU at 95%/, /ratio is 10:1 if 1 host fails\. Above 8:1, measure the peak load/, /Safe if confirmed.*over 8 vCPUs per core/]) {
     assert.match(inOneLine([first, ...others]), part);
   }
   assert.deepEqual(problems, []);
