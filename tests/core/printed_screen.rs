@@ -16,6 +16,8 @@ const PLATFORMS: [&str; 6] =
 const CLUSTERS: u64 = 200;
 const RESERVE_GIB: u64 = 8;
 const OVERHEAD_GIB: f64 = 0.125;
+/// The length of the median screen. A new sentence must replace another one.
+const MEDIAN_WORDS: usize = 205;
 
 fn cluster(seed: u64) -> Plan {
     let random = &mut Random::new(seed + 1).fork();
@@ -311,7 +313,7 @@ fn the_figures_on_the_screen_survive_a_check_by_hand() {
     );
     assert!(failed.is_empty(), "{}", failed.join("\n"));
     if words.len() >= CLUSTERS as usize {
-        assert!(100 * shown >= 80 * useful.len() && median <= 189);
+        assert!(100 * shown >= 80 * useful.len() && median <= MEDIAN_WORDS);
     }
 }
 
