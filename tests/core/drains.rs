@@ -26,7 +26,7 @@ fn plan_without_saved_vms(seed: u64) -> Plan {
 #[test]
 fn a_drain_has_the_moves_and_the_time_of_its_wave() {
     let mut compared = 0;
-    for seed in seeds(&[1, 2, 3, 4], 24) {
+    for seed in seeds(&[1, 2, 3, 4, 107], 24) {
         let plan = plan_without_saved_vms(seed);
         let analysis = Analysis::new(&plan, Effort::THOROUGH);
         let assessment = analysis.overview().unwrap().assessment();

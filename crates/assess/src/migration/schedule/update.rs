@@ -24,6 +24,9 @@ use super::{
     patch_time,
 };
 
+/// Up to this many VMs, searching for the further moves of every host is quick.
+const MAX_VMS_FOR_ALL_DRAINS: usize = 200;
+
 /// The update with waves of at most `max_wave_size` hosts, each confirmed by `check`. Without a
 /// maximum, waves have the largest size that is proved as safe as one host at a time.
 /// [`explain_waves`] completes the result.
@@ -67,8 +70,8 @@ pub fn platform_tolerance(
     })
 }
 
-/// The concurrency of [`platform_update`], for a drain of these hosts. It leaves out any other host
-/// whose VMs fit only after a search for further moves.
+/// The concurrency of [`platform_update`], for a drain of these hosts. In a large cluster, it leaves
+/// out any other host whose VMs fit only after a search for further moves.
 pub fn drain_concurrency(
     platform: &DrainPlatform,
     drained: &[HostIndex],
@@ -79,7 +82,7 @@ pub fn drain_concurrency(
         return 1;
     }
     with_search(plan, cluster, placement, &|_, _, _| None, effort, |search| {
-        search.drained = Some(drained.to_vec());
+        search.drained = (cluster.vms.len() > MAX_VMS_FOR_ALL_DRAINS).then(|| drained.to_vec());
         search.run(max_wave_size, Some(platform)).schedule.at_once
     })
 }

@@ -279,10 +279,12 @@ impl<'a> Annealer<'a> {
         self.relocate(unit, self.space.origin.host_of(unit)?)
     }
 
-    /// Undoes the move whose absence causes the least faults. `None` if no unit can return.
+    /// Undoes the move whose absence causes the least faults. `None` if no unit can return, or if the
+    /// steps run out.
     fn undo_cheapest_move(&mut self, run: &mut Run) -> Option<()> {
         let (mut best, mut lowest) = (None, i64::MAX);
         for unit in self.moved.clone() {
+            run.has_steps().then_some(())?;
             self.trail.clear();
             if self.relocate(unit, self.space.origin.host_of(unit)?).is_some() {
                 let score = run.tester.estimate(&self.placement, lowest).score.failures;
