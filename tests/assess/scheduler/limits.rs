@@ -9,6 +9,7 @@ use headroom_assess::scheduler::engine::Engine;
 use headroom_assess::scheduler::layout::Layout;
 use headroom_assess::scheduler::{Evidence, RestartState};
 use headroom_model::model::{Plan, PlatformId, Priority, Scheduler, SearchBudget};
+use headroom_model::units::Memory;
 use headroom_solver::cluster::HostIndex;
 use headroom_solver::packing::budget::{self, count_tally};
 use test_support::start_order::with_ids;
@@ -133,4 +134,22 @@ fn equal_xcp_ng_hosts_are_simulated_once() {
     assert_eq!(check.evidence, Evidence::Simulation);
     // There are 190 pairs of hosts, and a proof takes one step for each host.
     assert!(steps < 2 * 190 * 20, "{steps}");
+}
+
+#[test]
+fn shortening_thousands_of_moves_ends_with_the_budget() {
+    if !test_support::require_full() {
+        return;
+    }
+    // No host has room for a VM of 64 GiB, so the search must rearrange most VMs.
+    let sizes = [vec![64, 64], [16, 8, 8, 4, 4, 2, 2, 32].repeat(10)].concat();
+    let mut plan = plan(PlatformId::Proxmox, Some(Scheduler::ProxmoxStatic), &[&sizes[..]; 64]);
+    plan.policy.tolerate = Some(2);
+    for host in &mut plan.hosts {
+        (host.memory, host.cores) = (Memory::from_gib(944), 64);
+    }
+    let analysis = headroom::analyze(&plan);
+    let (moves, steps) = count_tally(|| analysis.overview().unwrap().moves().len());
+    assert!(moves > 1_024, "{moves}");
+    assert!(steps < 800_000_000, "{steps}");
 }
