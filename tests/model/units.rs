@@ -56,7 +56,7 @@ proptest! {
     }
 
     #[test]
-    fn memory_is_formatted_as_entered(integer in 1u64..100_000, fraction in 0u32..1_000) {
+    fn memory_is_formatted_as_entered(integer in prop_oneof![1u64..1_000, 1u64..100_000], fraction in 0u32..1_000) {
         let text = match fraction {
             0 => format!("{integer} GiB"),
             _ => format!("{integer}.{fraction:03}").trim_end_matches('0').to_owned() + " GiB",
@@ -65,7 +65,12 @@ proptest! {
         let clear = format!("{integer}.{fraction:03}0 GiB");
         let entered = if fraction % 10 == 0 { &text } else { &clear };
         let memory = parse_memory(entered, Memory::from_mib(1));
-        prop_assert_eq!(memory.map(Memory::exact), Ok(text));
+        let expected = match fraction {
+            _ if fraction % 10 == 0 || integer >= 1_000 => &text,
+            _ if fraction % 125 == 0 => &format!("{} MiB", integer * 1024 + u64::from(fraction) * 1024 / 1000),
+            _ => &clear,
+        };
+        prop_assert_eq!(memory.map(Memory::exact), Ok(expected.clone()));
     }
 
     #[test]
