@@ -104,8 +104,8 @@ fn fragmented(hosts: u32) -> Plan {
 }
 
 #[test]
-fn a_drain_searches_for_space_only_for_its_own_host() {
-    let plan = fragmented(24);
+fn a_drain_in_a_large_cluster_searches_for_space_only_for_its_own_host() {
+    let plan = fragmented(36);
     let analysis = Analysis::new(&plan, Effort::THOROUGH);
     analysis.overview().unwrap();
     let drain = [Change::Drain { host: "h3".to_owned() }];
