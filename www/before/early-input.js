@@ -50,7 +50,7 @@
 
   /** @param {MouseEvent} event */
   const holdClick = ({ target }) => {
-    const control = target instanceof Element && target.closest('[data-fail], #board-switch, #calculation, #share-example, #export-hints, #help, .vm-sizes > button');
+    const control = target instanceof Element && target.closest('[data-fail], #board-switch, #calculation, #share-example, #export-hints, #help, .vm-sizes-add > [id]');
     if (!control || !isPrerendered()) return;
     clicks.push(control.id);
     control.classList.toggle('is-chosen');
