@@ -386,7 +386,8 @@ test('after seeded edits, the table equals that of its link, the printed report 
   }
 
   // The CLI has one target for all columns.
-  await choose(page, 'failures', (await columns(page))[0].Target?.[0] ?? (await page.locator('#sizing-failures').inputValue()));
+  const target = (await columns(page))[0].Target?.[0] ?? (await page.locator('#sizing-failures').inputValue());
+  await choose(page, 'failures', target);
   const [[today, ...shown], [workload]] = [await columns(page), await terms(page)];
   const labels = ['Hosts that can fail', 'Memory', 'CPU', 'Headroom', 'Slowest migration', 'Licensed cores'];
   const growth = await field(page, 'Yearly growth').inputValue();
@@ -396,7 +397,7 @@ test('after seeded edits, the table equals that of its link, the printed report 
     const hosts = /^(\d+) × (.+?), (\d+) cores/.exec(column.Hosts).slice(1).map((part) => part.replace(/[ ,]/g, '')).join();
     const platform = await page.locator(`#sizing-platforms-${at + 1}`).inputValue();
     const grown = growth === '0' ? [] : ['--growth', growth, '--years', '3'];
-    const text = headroom(['size', '-', '--onto', hosts, '--onto', hosts, '--platform', platform, ...grown], link);
+    const text = headroom(['size', '-', '--onto', hosts, '--onto', hosts, '--platform', platform, '--tolerate', target, ...grown], link);
     assert.ok(text.replace(/\s+/g, ' ').includes(workload), text);
     for (const label of labels) assert.deepEqual(terminalRow(text, label), [today[label], column[label]], text);
   }

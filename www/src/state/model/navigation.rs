@@ -79,6 +79,10 @@ impl Model {
     }
 
     pub(super) fn navigate(&mut self, view_state: ViewState) {
+        // A field that leaves with its view may report no loss of focus.
+        if view_state.view != self.view_state.view {
+            self.document.history.end_typing();
+        }
         // The warning about the example applies to all of its views.
         let leaves_view =
             view_state.view != self.view_state.view && self.document.origin != Origin::Example;

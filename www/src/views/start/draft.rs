@@ -116,6 +116,17 @@ mod tests {
         assert_eq!(content(&model.form_draft()).vms[1], ["0", "16", "4", ""]);
     }
 
+    #[test]
+    fn another_view_ends_the_undo_step() {
+        let model = after([
+            typing(|form| form.hosts[0][0] = "7".into()),
+            Action::Navigate(ViewState::default().with_view("placement")),
+            typing(|form| form.hosts[0][0] = "9".into()),
+            Action::Undo,
+        ]);
+        assert_eq!(model.plan().host_count(), 7);
+    }
+
     fn host_memory(text: &str) -> impl Iterator<Item = Action> {
         (1..=text.len()).map(|end| {
             let prefix = text[..end].to_owned();
