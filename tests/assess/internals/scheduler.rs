@@ -575,6 +575,44 @@ fn a_vm_that_is_added_in_place_changes_no_pacemaker_prediction() {
 }
 
 #[test]
+fn a_vm_that_is_moved_in_place_changes_no_pacemaker_prediction() {
+    let mut moved = 0;
+    for seed in 0..case_count(2000) {
+        let random = &mut Random::new(seed << 1);
+        let Some(case) =
+            Case::new(random, PlatformId::KvmPacemaker, &[Scheduler::PacemakerBalanced])
+        else {
+            continue;
+        };
+        let unit = pick(random, &case.cluster.unit_indices().collect::<Vec<_>>());
+        let [vm] = case.cluster.unit(unit).vms[..] else {
+            continue;
+        };
+        let mut earlier = case.placement.clone();
+        earlier.0[unit] = Some(pick(random, &case.cluster.host_indices().collect::<Vec<_>>()));
+        let mut updated = Cib::new(&Layout::new(&case.simulator, &case.cluster, &earlier), 0);
+        let layout = case.layout();
+        if earlier == case.placement || updated.move_vm(&layout, vm).is_none() {
+            continue;
+        }
+        moved += 1;
+        let full = Cib::without_shortcuts(&layout, 0);
+        for strategy in
+            [Strategy::Default, Strategy::Balanced, Strategy::Utilization, Strategy::Minimal]
+        {
+            let (failed, settings) =
+                (case.random_failure(random), random_settings(random, strategy));
+            let predict = |cib| {
+                pacemaker::simulate(&layout, cib, &failed, settings, &mut Budget::default())
+                    .unwrap()
+            };
+            assert_eq!(predict(&updated), predict(&full), "seed {seed}: {settings:?}");
+        }
+    }
+    assert!(moved > 0);
+}
+
+#[test]
 fn skipped_directions_give_the_same_recovery() {
     let mut with_rules = 0;
     for seed in cases(4000) {

@@ -137,11 +137,11 @@ fn equal_xcp_ng_hosts_are_simulated_once() {
 }
 
 #[test]
-fn shortening_thousands_of_moves_ends_with_the_budget() {
+fn a_large_full_cluster_empties_a_few_hosts_instead_of_moving_most_vms() {
     if !test_support::require_full() {
         return;
     }
-    // No host has room for a VM of 64 GiB, so the search must rearrange most VMs.
+    // No host has room for a VM of 64 GiB, so the free memory must be gathered on a few hosts.
     let sizes = [vec![64, 64], [16, 8, 8, 4, 4, 2, 2, 32].repeat(10)].concat();
     let mut plan = plan(PlatformId::Proxmox, Some(Scheduler::ProxmoxStatic), &[&sizes[..]; 64]);
     plan.policy.tolerate = Some(2);
@@ -150,6 +150,6 @@ fn shortening_thousands_of_moves_ends_with_the_budget() {
     }
     let analysis = headroom::analyze(&plan);
     let (moves, steps) = count_tally(|| analysis.overview().unwrap().moves().len());
-    assert!(moves > 1_024, "{moves}");
+    assert!((1..=4 * sizes.len()).contains(&moves), "{moves}");
     assert!(steps < 800_000_000, "{steps}");
 }

@@ -1,7 +1,7 @@
 //! Behavior that is specific to one platform's scheduler, or to one of its versions.
 
 use headroom_assess::scheduler::RestartState::{Fail, Pass, Unconfirmed};
-use headroom_assess::scheduler::{RestartState, restart_preferences};
+use headroom_assess::scheduler::{PreferenceGoal, RestartState, restart_preferences};
 use headroom_model::model::{Plan, PlatformId, Power, Priority, Scheduler};
 use headroom_model::settings::Effort;
 use headroom_solver::cluster::{HostIndex, VmIndex};
@@ -22,8 +22,14 @@ fn restart_state(plan: &Plan) -> RestartState {
 
 fn with_restart_preferences(plan: &Plan) -> Plan {
     let case = Case::new(plan);
-    restart_preferences(plan, &case.cluster, &case.placement, Effort::QUICK)
-        .applied_to(plan, &case.cluster)
+    restart_preferences(
+        plan,
+        &case.cluster,
+        &case.placement,
+        PreferenceGoal::AnyHost,
+        Effort::QUICK,
+    )
+    .applied_to(plan, &case.cluster)
 }
 
 #[test]

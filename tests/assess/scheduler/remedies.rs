@@ -2,7 +2,7 @@
 
 use headroom_assess::assess::RestartLimit;
 use headroom_assess::scheduler::{
-    Preferences, RestartState, restart_preferences, with_preferences,
+    PreferenceGoal, Preferences, RestartState, restart_preferences, with_preferences,
 };
 use headroom_model::model::{Plan, PlatformId, ProbeVm, Scheduler};
 use headroom_model::settings::Effort;
@@ -14,7 +14,13 @@ use test_support::pacemaker::{Mix, random_plan};
 use super::{Case, plan};
 
 fn preferences(plan: &Plan, case: &Case) -> Preferences {
-    restart_preferences(plan, &case.cluster, &case.placement, Effort::QUICK)
+    restart_preferences(
+        plan,
+        &case.cluster,
+        &case.placement,
+        PreferenceGoal::AnyHost,
+        Effort::QUICK,
+    )
 }
 
 #[test]

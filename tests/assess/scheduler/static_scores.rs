@@ -1,6 +1,7 @@
 //! Compares the choices of Proxmox VE's static scheduler with TOPSIS, computed without shortcuts.
 
-use headroom_model::model::{PlatformId, Scheduler};
+use headroom_model::model::{PlatformId, Scheduler, VmMemory};
+use headroom_model::units::Memory;
 use headroom_solver::cluster::HostIndex;
 use test_support::oracle::Random;
 
@@ -42,14 +43,17 @@ fn each_vm_goes_to_the_best_of_many_equal_nodes() {
     for seed in 1..=200 {
         let random = &mut Random::new(seed);
         let sizes: Vec<Vec<u64>> =
-            (0..8 + seed % 12).map(|_| (0..8).map(|_| 1 + random.below(7)).collect()).collect();
+            (0..8 + seed % 40).map(|_| (0..8).map(|_| 1 + random.below(7)).collect()).collect();
         let hosts: Vec<&[u64]> = sizes.iter().map(Vec::as_slice).collect();
         let mut plan = plan(PlatformId::Proxmox, Some(Scheduler::ProxmoxStatic), &hosts);
         let (mut shares, mut vms) = (vec![[0.0; 2]; hosts.len()], Vec::new());
         let add = |to: [f64; 2], vm: [f64; 2]| [to[0] + vm[0], to[1] + vm[1]];
         for (index, (vm, gib)) in plan.vms.iter_mut().zip(sizes.concat()).enumerate() {
             vm.vcpus = 1 + random.below(4) as u32;
-            vms.push([f64::from(vm.vcpus) / 16.0, gib as f64 / 64.0]);
+            // Measured sizes give nodes whose shares differ only slightly.
+            let mib = gib * 1024 + random.below(1 + seed % 3);
+            vm.memory = VmMemory::Static(Memory::from_mib(mib));
+            vms.push([f64::from(vm.vcpus) / 16.0, mib as f64 / 65_536.0]);
             shares[index / 8] = add(shares[index / 8], vms[index]);
         }
         let Case { cluster, placement, simulator } = Case::new(&plan);

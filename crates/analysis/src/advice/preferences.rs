@@ -1,6 +1,8 @@
 //! Chooses restart preferences for every scheduler mode that a cluster may use. Fixes and scripts share them.
 
-use headroom_assess::scheduler::{Preferences, effective, restart_preferences, with_preferences};
+use headroom_assess::scheduler::{
+    PreferenceGoal, Preferences, effective, restart_preferences, with_preferences,
+};
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::model::{Plan, Scheduler};
 use headroom_solver::validate;
@@ -9,14 +11,17 @@ use super::recommendation::Baseline;
 
 /// The preferences, and the modes that they are for. If none suit all possible modes, they are for
 /// the one that the verdict assumes.
-pub(crate) fn find(baseline: Baseline) -> Option<(Preferences, Vec<Scheduler>)> {
+pub(crate) fn find(
+    baseline: Baseline,
+    goal: PreferenceGoal,
+) -> Option<(Preferences, Vec<Scheduler>)> {
     let modes = possible_modes(baseline.plan);
-    let preferences = for_modes(baseline, &modes)?;
+    let preferences = for_modes(baseline, &modes, goal)?;
     if preferences.unresolved.is_empty() || modes.len() == 1 {
         return Some((preferences, modes));
     }
     let assumed = vec![effective(baseline.plan).scheduler];
-    Some((for_modes(baseline, &assumed)?, assumed))
+    Some((for_modes(baseline, &assumed, goal)?, assumed))
 }
 
 pub(crate) fn possible_modes(plan: &Plan) -> Vec<Scheduler> {
@@ -30,11 +35,11 @@ pub(crate) fn possible_modes(plan: &Plan) -> Vec<Scheduler> {
 
 /// Finds preferences that work under all of these scheduler modes, by iterating to a fixed
 /// point.
-fn for_modes(baseline: Baseline, modes: &[Scheduler]) -> Option<Preferences> {
+fn for_modes(baseline: Baseline, modes: &[Scheduler], goal: PreferenceGoal) -> Option<Preferences> {
     let Baseline { plan, assessment, effort } = baseline;
     let (cluster, placement) = (&assessment.cluster, &assessment.placement);
     if modes.len() == 1 {
-        return Some(restart_preferences(plan, cluster, placement, effort));
+        return Some(restart_preferences(plan, cluster, placement, goal, effort));
     }
     // A preference for one mode may break another mode. The loop terminates because each VM
     // gets at most one preference.
@@ -44,12 +49,19 @@ fn for_modes(baseline: Baseline, modes: &[Scheduler]) -> Option<Preferences> {
         let mut variant = with_preferences(plan, cluster, &combined.list);
         variant.policy.scheduler = next.next().copied();
         let pinned = validate::cluster(&variant)?;
-        let preferences = restart_preferences(&variant, &pinned, placement, effort);
+        let preferences = restart_preferences(&variant, &pinned, placement, goal, effort);
         // Restrictions are the same in every mode, and the first search finds them all.
         if combined.restrictions.is_empty() {
             combined.restrictions = preferences.restrictions;
         }
         if preferences.list.is_empty() {
+            // No further mode can confirm the preferences for all of them.
+            if goal == PreferenceGoal::Target
+                && combined.list.is_empty()
+                && !preferences.unresolved.is_empty()
+            {
+                return Some(Preferences { unresolved: preferences.unresolved, ..combined });
+            }
             unchanged_modes += 1;
             combined.unresolved.extend(preferences.unresolved);
         } else {

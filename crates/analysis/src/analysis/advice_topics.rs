@@ -1,7 +1,7 @@
 //! The advice beyond the fixes: purchases, growth, balance, power and restart preferences.
 
 use headroom_assess::assess::Basis;
-use headroom_assess::scheduler::Preferences;
+use headroom_assess::scheduler::{PreferenceGoal, Preferences};
 use headroom_model::base::problem::Problem;
 use headroom_model::model::Scheduler;
 
@@ -108,7 +108,8 @@ impl<'a> AdviceTopics<'a> {
     /// If the plan specifies no scheduler, they suit each mode that decides by configured sizes, or
     /// else the one that the verdict assumes.
     pub fn restart_preferences(self) -> Option<(Preferences, Vec<Scheduler>)> {
-        preferences::find(Baseline::new(self.0.plan(), self.0.assessment()?, self.0.effort))
+        let baseline = Baseline::new(self.0.plan(), self.0.assessment()?, self.0.effort);
+        preferences::find(baseline, PreferenceGoal::AnyHost)
     }
 
     /// Checks the installation of restart preferences, in the placement that they were made for.

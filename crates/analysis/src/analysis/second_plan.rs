@@ -81,8 +81,9 @@ impl Analysis<'_> {
     }
 
     fn analyze_after(&self, action: &Action) -> Option<Analysis<'static>> {
-        let after = Analysis::owning(action.then.plan.clone(), self.effort)
+        let mut after = Analysis::owning(action.then.plan.clone(), self.effort)
             .reusing(self.results.earlier.clone());
+        after.results.checked.push(action.then.assessment.checked_placement());
         let recovers = after.assessment()?.summary().status.recovers();
         (recovers && !self.may_lack_inventory()).then_some(after)
     }

@@ -24,10 +24,10 @@ use super::needs::{Constraint, Need};
 use super::onto::decisive_reserved_cores;
 use super::prices::{cost, licensed_cores};
 use super::request::Request;
-use super::san::San;
+use super::san::{San, missing_space};
 use super::search::ClusterSize;
 use super::split::size_clusters;
-use super::storage::specified_raw;
+use super::storage::{rounded_up, specified_raw};
 use super::template::{Parameter, Template};
 use super::totals::counted_space;
 use super::trial::TrialOutcome;
@@ -83,7 +83,7 @@ pub struct Design {
     pub parameters: Vec<Parameter>,
     /// Sentences about the inputs that this option changes or ignores.
     pub notes: Vec<String>,
-    present_san: Option<DiskSpace>,
+    present_san: Option<San>,
     /// The results for each of `clusters`.
     assessments: Vec<Assessment>,
     minimum_needs_placement: bool,
@@ -141,7 +141,16 @@ impl Design {
 
     /// The size of the SAN or NAS that stores the disks today, if it is known.
     pub fn present_san(&self) -> Option<DiskSpace> {
-        self.present_san
+        self.present_san.map(San::size)
+    }
+
+    /// The space that this SAN or NAS lacks for the disks and one more average VM, if it lacks any.
+    pub fn space_for_one_more(&self) -> Option<DiskSpace> {
+        let san = self.present_san.filter(|_| !self.storage.kind.is_on_hosts())?;
+        let mut plan = self.clusters.first()?.clone();
+        plan.vms = self.clusters.iter().flat_map(|cluster| cluster.vms.iter().cloned()).collect();
+        san.attach(&mut plan);
+        Some(rounded_up(missing_space(&plan, 1))).filter(|space| space.bytes() > 0)
     }
 
     /// Each cluster's plan, with the results of its checks.
@@ -237,7 +246,7 @@ impl Design {
                 })
                 .min(),
             storage: storage(&template.plan, &verdicts),
-            present_san: San::new(Vec::from_iter(workload.sources()).into_iter()).map(San::size),
+            present_san: San::new(Vec::from_iter(workload.sources()).into_iter()),
             licensed_cores,
             cost: cost(request, template.plan.platform, (hosts, host_price), licensed_cores),
             scheduler: all_clusters().find_map(|cluster| cluster.plan().policy.scheduler),

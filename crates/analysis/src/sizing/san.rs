@@ -14,7 +14,7 @@ use super::sources::stores_on_hosts;
 use super::storage::space_with_more_vms;
 
 /// The known size of the external storage of some clusters.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, PartialEq)]
 pub(super) struct San {
     space: Option<DiskSpace>,
     usable: Option<DiskSpace>,

@@ -205,8 +205,7 @@ impl<'a> Engine<'a> {
             let has_preferences = !self.layout.cluster.unit(unit).preferred.is_empty();
             is_stale |= has_preferences;
             if self.cib.is_some() && !is_stale {
-                let is_added = previous.is_none() && host.is_some();
-                is_stale = !is_added || self.add_to_cibs(unit).is_none();
+                is_stale = host.is_none() || self.update_cibs(unit, previous.is_none()).is_none();
             }
             for model in &mut self.models {
                 if let SchedulerModel::Proxmox(manager) = model {
@@ -219,16 +218,19 @@ impl<'a> Engine<'a> {
         }
     }
 
-    /// Adds a new unit to Pacemaker's configurations. Returns `None` if they must be rebuilt instead.
-    fn add_to_cibs(&mut self, unit: UnitIndex) -> Option<()> {
+    /// Adds a unit to Pacemaker's configurations, or moves it. Returns `None` if they must be rebuilt instead.
+    fn update_cibs(&mut self, unit: UnitIndex, is_new: bool) -> Option<()> {
         let layout = &self.layout;
         let [vm] = layout.cluster.unit(unit).vms[..] else {
             return None;
         };
-        self.cib.as_mut()?.add_vm(layout, 0, vm)?;
-        for (reordered, order) in self.reordered.iter_mut().zip(1..) {
-            if let Some(cib) = reordered.get_mut() {
-                cib.add_vm(layout, order, vm)?;
+        let cibs = [self.cib.as_mut()].into_iter();
+        for (order, cib) in cibs.chain(self.reordered.iter_mut().map(OnceCell::get_mut)).enumerate()
+        {
+            match cib {
+                Some(cib) if is_new => cib.add_vm(layout, order, vm)?,
+                Some(cib) => cib.move_vm(layout, vm)?,
+                None => {}
             }
         }
         Some(())

@@ -46,6 +46,8 @@ pub(crate) use even_spread::complete_evenly;
 pub use even_spread::{Spread, even_spread};
 pub use headroom_model::model::schedulers_of;
 pub use prediction::{Overcommit, Prediction, PredictionKind, Stranded};
-pub use preferences::{Preference, Preferences, restart_preferences, with_preferences};
+pub use preferences::{
+    Preference, PreferenceGoal, Preferences, restart_preferences, with_preferences,
+};
 pub use restrictions::Restriction;
 pub use simulator::{Effective, Simulator, effective, supports_preferences};

@@ -14,7 +14,7 @@ use headroom_model::base::sorting::{set_of, sort_by_key};
 use headroom_model::edit::names::split_vm_group;
 use headroom_model::model::{Plan, PlatformId};
 use headroom_model::settings::Effort;
-use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement, VmIndex};
+use headroom_solver::cluster::{Cluster, Dimension, FailureOrder, HostIndex, Placement, VmIndex};
 use headroom_solver::survival::{ClusterHealth, FailureOutcome};
 
 use super::budget::Budget;
@@ -28,8 +28,20 @@ const MAX_STEPS: u64 = 100_000_000;
 /// The steps that a trial may search for an order that strands a VM. Pins that need more are no clear fix.
 const TRIAL_SEARCH_STEPS: u64 = 30_000;
 
+/// After this many steps, a search for [`PreferenceGoal::Target`] ends at the first failure that its pins do not resolve.
+const PATIENT_STEPS: u64 = 2_000_000;
+
 /// How many of a host's largest VMs are tried as the only pin, on every other host.
 const MAX_SINGLE_PINS: usize = 4;
+
+/// What restart preferences must achieve to be of use.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum PreferenceGoal {
+    /// Each host whose failure they resolve is a gain.
+    AnyHost,
+    /// The plan must meet its target with them. A long search gives up once that is out of reach.
+    Target,
+}
 
 /// A restart host for one VM.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -72,6 +84,7 @@ pub fn restart_preferences(
     plan: &Plan,
     cluster: &Cluster,
     placement: &Placement,
+    goal: PreferenceGoal,
     effort: Effort,
 ) -> Preferences {
     let mut simulator = Simulator::new(plan, cluster);
@@ -100,7 +113,7 @@ pub fn restart_preferences(
     for _ in 0..3 {
         let previous_count = list.len();
         for host in &unresolved {
-            if list.iter().any(|pin| pin.home == *host) || search.succeeds(*host) {
+            if list.iter().any(|pin| pin.home == *host) || search.succeeds(&[*host]) {
                 continue;
             }
             let outcome = FailureOutcome::simulate(
@@ -113,7 +126,15 @@ pub fn restart_preferences(
             let pins =
                 outcome.restarted().map(|(vm, restart)| Preference { vm, home: *host, restart });
             let pins = pins.filter(|pin| can_pin(plan, cluster, pin.vm)).collect();
-            list.extend(search.resolve(*host, pins));
+            let (pins, previous) = (search.resolve(*host, pins), list.last().map(|pin| pin.home));
+            if goal == PreferenceGoal::Target
+                && search.steps > PATIENT_STEPS
+                && (pins.is_empty()
+                    || previous.is_some_and(|other| search.fails_with(other, *host)))
+            {
+                return Preferences { list: Vec::new(), unresolved, restrictions };
+            }
+            list.extend(pins);
         }
         if list.len() == previous_count {
             break;
@@ -157,9 +178,16 @@ impl PinSearch<'_> {
         }));
     }
 
-    fn succeeds(&mut self, host: HostIndex) -> bool {
+    /// Whether two hosts must be able to fail together, and their recovery does not succeed.
+    fn fails_with(&mut self, first: HostIndex, second: HostIndex) -> bool {
+        self.cluster.target() > 1
+            && self.cluster.failure_order != FailureOrder::OneAfterAnother
+            && !self.succeeds(&[first, second])
+    }
+
+    fn succeeds(&mut self, failed: &[HostIndex]) -> bool {
         let mut budget = Budget::with_search_steps(TRIAL_SEARCH_STEPS);
-        let succeeds = self.engine.succeeds(&[host], &mut budget);
+        let succeeds = self.engine.succeeds(failed, &mut budget);
         self.steps += budget.used + 10 * self.cluster.vms.len() as u64;
         succeeds
     }
@@ -180,7 +208,7 @@ impl PinSearch<'_> {
     /// it does.
     fn try_pins(&mut self, host: HostIndex, pins: &[Preference]) -> bool {
         self.set_pinned(pins, true);
-        let succeeds = self.succeeds(host);
+        let succeeds = self.succeeds(&[host]);
         if !succeeds {
             self.set_pinned(pins, false);
         }
@@ -219,7 +247,7 @@ impl PinSearch<'_> {
                     return pins;
                 }
                 self.set_pinned(&pins[index..=index], false);
-                if self.succeeds(host) {
+                if self.succeeds(&[host]) {
                     pins.remove(index);
                 } else {
                     self.set_pinned(&pins[index..=index], true);

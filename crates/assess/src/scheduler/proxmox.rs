@@ -326,7 +326,7 @@ impl<'a> Recovery<'a> {
             return self.start_with_rules(index);
         }
         let guest = self.manager.guests[index];
-        let position = self.loads.assign(guest.size(), 0..self.online.len());
+        let position = self.loads.assign(guest.size(), None);
         let chosen = position.map(|position| self.online[position]);
         self.decisions.extend(guest.has_unit.then_some((index, chosen)));
         chosen
@@ -339,7 +339,7 @@ impl<'a> Recovery<'a> {
         let positions = nodes.iter().filter_map(|host| online.binary_search(host).ok());
         let chosen = self
             .loads
-            .assign(self.manager.guests[index].size(), positions)
+            .assign(self.manager.guests[index].size(), Some(&Vec::from_iter(positions)))
             .map(|position| online[position]);
         if let Some(host) = chosen {
             // The manager then migrates guests to reunite the group, which is not simulated.

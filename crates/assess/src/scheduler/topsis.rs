@@ -22,8 +22,15 @@ pub(super) const PEAK_WEIGHTS: Pair = [2.0, 10.0];
 /// A score is computed in full only if it may come this close to the best one.
 const TOLERANCE: f64 = 1e-9;
 
+/// If a weighted cost is lower by `e`, and the best and the worst costs are `d` apart, the score is higher by at least
+/// `(e / 2d)²`. This is the smallest `e / d` that is relied on. It separates two scores by about a thousand units in
+/// the last place of an `f64`.
+pub(super) const MIN_ADVANTAGE: f64 = 1e-6;
+
 /// A CPU value and a memory value. Whole numbers below 2⁵³ add up exactly.
 pub(super) type Pair = [f64; 2];
+pub(super) const CPU: usize = 0;
+pub(super) const MEMORY: usize = 1;
 
 /// One online node.
 #[derive(Debug, Clone, Copy)]
@@ -87,27 +94,32 @@ impl Criteria {
 /// The online nodes during a recovery.
 pub(super) struct Ranking {
     nodes: Vec<Alternative>,
+    positions: Vec<usize>,
     equal_nodes: Option<EqualNodes>,
 }
 
 impl Ranking {
     pub(super) fn new(nodes: Vec<Alternative>) -> Ranking {
-        Ranking { equal_nodes: EqualNodes::new(&nodes), nodes }
+        let positions = Vec::from_iter(0..nodes.len());
+        Ranking { equal_nodes: EqualNodes::new(&nodes), positions, nodes }
     }
 
-    /// Adds a VM to the best of the nodes at these positions, and returns its position.
-    pub(super) fn assign(
-        &mut self,
-        vm: Pair,
-        candidates: impl Iterator<Item = usize> + Clone,
-    ) -> Option<usize> {
-        let equal_nodes = self.equal_nodes.as_mut();
-        let winner = equal_nodes
-            .and_then(|equal| equal.clear_winner(self.nodes.len(), vm, candidates.clone()))
-            .or_else(|| best(&mut self.nodes, vm, candidates))?;
+    /// Adds a VM to the best of the nodes at these positions, or of all nodes, and returns its position.
+    #[inline]
+    pub(super) fn assign(&mut self, vm: Pair, candidates: Option<&[usize]>) -> Option<usize> {
+        let clear_winner = |equal: &EqualNodes| match candidates {
+            Some(candidates) => equal.clear_winner_among(&self.nodes, vm, candidates),
+            None => equal.clear_winner(vm),
+        };
+        let winner = match (self.equal_nodes.as_ref().and_then(clear_winner), candidates) {
+            (Some(winner), _) => winner,
+            (None, Some(candidates)) => best(&mut self.nodes, vm, candidates)?,
+            (None, None) => best(&mut self.nodes, vm, &self.positions)?,
+        };
+        let before = self.nodes[winner];
         self.nodes[winner].add(vm);
         if let Some(equal_nodes) = &mut self.equal_nodes {
-            equal_nodes.set_share(winner, self.nodes[winner].share);
+            equal_nodes.raise(winner, &before, &self.nodes[winner]);
         }
         Some(winner)
     }
@@ -115,11 +127,7 @@ impl Ranking {
 
 /// The candidate with the highest score. Ties go to the first name. Candidates are positions in
 /// `nodes`.
-fn best(
-    nodes: &mut [Alternative],
-    vm: Pair,
-    candidates: impl Iterator<Item = usize> + Clone,
-) -> Option<usize> {
+fn best(nodes: &mut [Alternative], vm: Pair, candidates: &[usize]) -> Option<usize> {
     let (means, peaks) = update_costs(nodes, vm);
     // TOPSIS scales each cost by weight / √norm. Distances are squared here, so the scales are too.
     let mean_scale = pair_from_fn(|resource| {
@@ -143,7 +151,7 @@ fn best(
     };
     // The first pass needs no square roots. The second scores only the candidates near the best.
     let mut min_ratio = f64::INFINITY;
-    for index in candidates.clone() {
+    for &index in candidates {
         let [to_best, to_worst] = squared_distances(&nodes[index]);
         let ratio = to_best / to_worst;
         (nodes[index].distances, nodes[index].ratio) = ([to_best, to_worst], ratio);
@@ -153,7 +161,7 @@ fn best(
     // of the best.
     let max_distance_ratio = 1.0 / fast_max(1.0 / (1.0 + min_ratio.sqrt()) - TOLERANCE, 0.0) - 1.0;
     let (mut winner, mut best_score, mut best_name_rank) = (None, -1.0, 0);
-    for index in candidates {
+    for &index in candidates {
         if nodes[index].ratio > max_distance_ratio * max_distance_ratio {
             continue;
         }

@@ -3,14 +3,16 @@
 use headroom::analyze;
 use headroom_analysis::advice::fixes::{Action, Fix};
 use headroom_analysis::sizing::{
-    ColumnHosts, Columns, Fit, HostDetails, HostModel, Request, SpacePurchase, Target, typed_hosts,
+    ColumnHosts, Columns, Fit, HostDetails, HostModel, Request, SpacePurchase, Target, size,
+    typed_hosts,
 };
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::model::PlatformId::*;
 use headroom_model::model::{HostGroup, Plan, PlatformId, Protection, StorageKind, VmGroup};
+use headroom_model::settings::Effort;
 use headroom_model::units::{DiskSpace, Megahertz, Memory, Percent};
 use headroom_text::report::sizing::options::OptionFigures;
-use headroom_text::report::sizing::today_heading;
+use headroom_text::report::sizing::{status_label, today_heading};
 use test_support::advice::fixes_of;
 use test_support::oracle::{Random, rotating};
 
@@ -172,6 +174,22 @@ fn a_san_that_growth_fills_is_the_reason_for_today_and_a_condition_of_each_optio
     let option = figures(&option);
     assert!(option.reason.starts_with("If you add 5.25 TB"), "{}", option.reason);
     assert!(option.headroom_note.is_some_and(|note| note.contains("TB added")));
+}
+
+#[test]
+fn counted_hosts_are_safe_only_with_the_space_that_given_hosts_need() {
+    // The disks take 20 TB, and one more VM takes 250 GB.
+    for (space_gb, given, counted) in [
+        (20_100, SummaryStatus::Tight, "Safe with 150 GB more on the SAN or NAS"),
+        (20_250, SummaryStatus::Safe, "Safe"),
+    ] {
+        let plans = [cluster(80, 250, StorageKind::External, space_gb)];
+        let mut request = Request::default();
+        assert_eq!(result(columns(&plans, Some((4, 768)), &request).first().unwrap()).0, given);
+        request.hosts.push(HostModel { memory: Memory::from_gib(768), cores: 48 });
+        let sizing = size(&plans, &request, Effort::THOROUGH).unwrap();
+        assert_eq!(status_label(sizing.options[0].design.as_ref().unwrap()), counted);
+    }
 }
 
 #[test]

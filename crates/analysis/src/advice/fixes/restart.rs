@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 
 use headroom_assess::assess::{Assessment, Basis};
-use headroom_assess::scheduler::{RestartState, supports_preferences};
+use headroom_assess::scheduler::{PreferenceGoal, RestartState, supports_preferences};
 use headroom_model::base::sorting::inserted;
 use headroom_model::edit::names::vm_labels;
 use headroom_model::model::pacemaker::{CPU_ATTRIBUTE, Configuration};
@@ -226,7 +226,8 @@ fn install_preferences(baseline: Baseline) -> Result<Action, NoFix> {
     if !supports_preferences(plan.platform) {
         return Err(NoFix::NotFound);
     }
-    let (suggested, _) = preferences::find(baseline).ok_or(NoFix::NotFound)?;
+    let (suggested, _) =
+        preferences::find(baseline, PreferenceGoal::Target).ok_or(NoFix::NotFound)?;
     if suggested.vm_count() == 0 || !suggested.unresolved.is_empty() {
         return Err(NoFix::NotFound);
     }

@@ -360,7 +360,7 @@ fn drain(
     };
     let schedule = simulate::simulate_waves(&input, moves, concurrency.clamp(1, limits.at_once));
     let [wave] = waves;
-    HostSchedule { wave, schedule }
+    HostSchedule { wave, schedule: simulate::in_start_order(schedule) }
 }
 
 /// Simulates each concurrency, and returns the best schedule within the limit along with all
@@ -389,7 +389,7 @@ fn best_schedule(
             best = Some(schedule);
         }
     }
-    (best.unwrap_or_default(), trials)
+    (simulate::in_start_order(best.unwrap_or_default()), trials)
 }
 
 impl Wave {

@@ -47,7 +47,8 @@ pub(super) struct SimulationInput<'a> {
     pub(super) limits: Limits,
 }
 
-/// Simulates all waves, with at most `concurrency` concurrent migrations per host.
+/// Simulates all waves, with at most `concurrency` concurrent migrations per host. Most results are
+/// only measured, so a schedule that is shown must first be put [`in_start_order`].
 pub(super) fn simulate_waves(
     input: &SimulationInput,
     move_model: &MoveModel,
@@ -91,14 +92,18 @@ pub(super) fn simulate_waves(
         }
         simulation.run_wave(wave);
     }
-    let mut steps = simulation.steps;
-    sort_by_key(&mut steps, |step| (step.start, step.end, step.vm));
     Schedule {
         at_once: concurrency,
-        steps,
+        steps: simulation.steps,
         lanes: simulation.lanes,
         total: to_duration(simulation.now),
     }
+}
+
+/// Sorts the steps of a schedule by their start.
+pub(super) fn in_start_order(mut schedule: Schedule) -> Schedule {
+    sort_by_key(&mut schedule.steps, |step| (step.start, step.end, step.vm));
+    schedule
 }
 
 /// The move of one unit, whose VMs migrate sequentially.

@@ -368,6 +368,25 @@ impl<'a> Cib<'a> {
         Some(())
     }
 
+    /// Follows a VM without rules to its new host in place. Returns `None` if the configuration must
+    /// be rebuilt instead, as it must if a profile would appear or disappear.
+    pub fn move_vm(&mut self, layout: &Layout<'a>, vm: VmIndex) -> Option<()> {
+        let resource = *self.by_vm.get(vm.position()).filter(|found| **found != NO_RESOURCE)?;
+        let (from, profile) = (self.resources[resource].profile, Profile::from_plan(layout, vm));
+        let keeps_demand = layout.original.is_none();
+        (keeps_demand && !profile.has_owners() && self.by_profile[from].len() > 1).then_some(())?;
+        let to = self.profiles.iter().position(|other| *other == profile)?;
+        let by_profile = Rc::make_mut(&mut self.by_profile);
+        by_profile[from].retain(|other| *other != resource);
+        insert_by_rank(&self.resources, &mut by_profile[to], resource);
+        self.resources[resource].profile = to;
+        self.shortcuts.homes[resource] = profile.home;
+        self.shortcuts.unconstrained[resource] = profile.home;
+        self.shortcuts.totals[from] -= layout.running_demand(vm);
+        self.shortcuts.totals[to] += layout.running_demand(vm);
+        Some(())
+    }
+
     /// Appends the resource of a VM to a configuration that is derived from a plan.
     fn push_vm(&mut self, layout: &Layout, order: &StartOrder, vm: VmIndex, profile: usize) {
         let (rank, slot, control) =

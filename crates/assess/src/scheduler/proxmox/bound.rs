@@ -5,9 +5,8 @@
 //! a node is overcommitted, each node of at least its size must therefore catch up with it in CPU or in memory. The
 //! lowest ratios among the guests convert both amounts to vCPUs.
 //!
-//! Rounding must not turn that advantage into a tie. If a weighted cost is lower by `e`, and the best and the worst
-//! costs are `d` apart, the score is higher by at least `(e / 2d)²`. A memory share counts as lower only if the
-//! difference makes `e / d` at least [`MIN_ADVANTAGE`].
+//! Rounding must not turn that advantage into a tie, so a memory share counts as lower only if the difference reaches
+//! [`MIN_ADVANTAGE`], which defines `e` and `d`.
 //!
 //! Invariant: the bound can prove that a recovery succeeds, but never that it fails. It is not used
 //! if the shares are too extreme for the rounding argument.
@@ -18,10 +17,8 @@ use super::usage::Usage;
 use crate::scheduler::balance_bound::BalanceBound;
 use crate::scheduler::bound::Condition;
 use crate::scheduler::layout::Layout;
+use crate::scheduler::topsis::MIN_ADVANTAGE;
 
-/// The smallest `e / d` that is relied on. It separates two scores by about a thousand units in the
-/// last place of an `f64`.
-const MIN_ADVANTAGE: f64 = 1e-6;
 /// Smaller shares of a node, and smaller differences between CPU shares, are not relied on.
 const MIN_SHARE: f64 = 1e-6;
 /// Up to this CPU share, a difference of [`MIN_SHARE`] survives squaring.

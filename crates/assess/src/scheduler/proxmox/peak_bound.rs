@@ -17,15 +17,12 @@ use super::usage::Usage;
 use crate::scheduler::balance_bound::BalanceBound;
 use crate::scheduler::bound::{Condition, exceeds_without_largest};
 use crate::scheduler::layout::Layout;
-use crate::scheduler::topsis::{MEAN_WEIGHTS, PEAK_WEIGHTS, Pair};
+use crate::scheduler::topsis::{CPU, MEAN_WEIGHTS, MEMORY, PEAK_WEIGHTS, Pair};
 
 /// A share that covers the rounding errors of all scores.
 const ROUNDING: f64 = 1e-6;
 /// The whole number that stands for all displaced vCPUs, or for all displaced memory.
 const WHOLE: i64 = 1 << 20;
-
-const CPU: usize = 0;
-const MEMORY: usize = 1;
 
 /// The condition that proves a recovery. `None` if the bound proves nothing.
 pub(super) fn by_peak(

@@ -64,16 +64,13 @@ impl Loads {
         Loads::Shares(Ranking::new(alternatives.collect()))
     }
 
-    /// Adds a guest of this size to the best of the nodes at these positions, and returns its position.
-    pub(super) fn assign(
-        &mut self,
-        size: Pair,
-        candidates: impl Iterator<Item = usize> + Clone,
-    ) -> Option<usize> {
+    /// Adds a guest of this size to the best of the nodes at these positions, or of all nodes, and returns
+    /// its position.
+    pub(super) fn assign(&mut self, size: Pair, candidates: Option<&[usize]>) -> Option<usize> {
         match self {
             Loads::Guests { nodes, fewest, waiting, by_name } => {
-                let chosen = if candidates.size_hint().0 < nodes.len() {
-                    candidates.min_by_key(|position| nodes[*position])?
+                let chosen = if let Some(candidates) = candidates {
+                    *candidates.iter().min_by_key(|position| nodes[**position])?
                 } else {
                     loop {
                         match waiting.pop() {

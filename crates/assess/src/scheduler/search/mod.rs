@@ -264,8 +264,9 @@ fn best_placement(
     }
     let found = run.with_share(6, |run| run.repair(&starts, false));
     best.offer(run, found);
+    let mut untested = Vec::new();
     if !best.is_within(2) {
-        try_sequences(run, &mut starts, &mut best);
+        untested = try_sequences(run, &mut starts, &mut best);
     }
     if !best.is_within(FEW_MOVES) {
         let max_moves = best
@@ -277,6 +278,13 @@ fn best_placement(
         let steps = if max_moves == usize::MAX { GROWING_STEPS } else { IMPROVING_STEPS };
         let found = run.with_steps(steps, |run| anneal::find(run, start?, max_moves));
         best.offer(run, found);
+    }
+    // A placement from scratch moves most VMs of a large cluster, so it is the last resort.
+    for end in &untested {
+        if !best.is_within(usize::MAX) {
+            let found = run.test(end);
+            best.offer(run, found);
+        }
     }
     if !best.is_within(usize::MAX) {
         let solved =
@@ -302,10 +310,11 @@ fn best_placement(
 }
 
 /// Tries leveling the load, and gathering the free memory on some hosts. The end of each sequence becomes a start.
-fn try_sequences(run: &mut Run, starts: &mut Vec<Placement>, best: &mut Best) {
-    let space = run.space;
+/// Returns those ends that the steps did not reach.
+fn try_sequences(run: &mut Run, starts: &mut Vec<Placement>, best: &mut Best) -> Vec<Placement> {
+    let (space, mut untested) = (run.space, Vec::new());
     let Some(start) = starts.last().cloned() else {
-        return;
+        return untested;
     };
     let hosts = space.emptiest_hosts(&start);
     let unit_size =
@@ -316,8 +325,14 @@ fn try_sequences(run: &mut Run, starts: &mut Vec<Placement>, best: &mut Best) {
         ranges.into_iter().filter_map(|range| hosts.get(range)).collect();
     let gatherings = sources.into_iter().map(|sources| space.gathering(&start, sources));
     for moves in std::iter::once(space.leveling(&start, 0)).chain(gatherings) {
-        let found = run.with_share(3, |run| run.follow(&start, &moves));
+        let (found, has_steps) =
+            run.with_share(3, |run| (run.follow(&start, &moves), run.has_steps()));
+        let end = after(&start, &moves);
+        if found.is_none() && !has_steps && !moves.is_empty() {
+            untested.push(end.clone());
+        }
         best.offer(run, found);
-        starts.push(after(&start, &moves));
+        starts.push(end);
     }
+    untested
 }

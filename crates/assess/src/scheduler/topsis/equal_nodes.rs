@@ -6,34 +6,52 @@
 //!
 //! Let `d` be that distance, and `D` the one between the best and the worst costs. The distance to
 //! the worst costs is between `D - d` and `D`. A node therefore beats every node that is farther
-//! from the best costs than `d / (1 - d / D)`.
+//! from the best costs than `d / (1 - d / D)`. It also beats every node that has no lower share and
+//! a clearly higher one. Nodes with the same CPU share form a *level*, so only the one with the least
+//! memory in each level can win.
 //!
 //! Invariant: a returned node is the one that the full scores choose.
 
-use super::{Alternative, MEAN_WEIGHTS, PEAK_WEIGHTS, Pair, fast_max, fast_min, pair_from_fn};
+use super::{
+    Alternative, CPU, MEAN_WEIGHTS, MEMORY, MIN_ADVANTAGE, PEAK_WEIGHTS, Pair, fast_max, fast_min,
+    pair_from_fn,
+};
 
 /// Fewer nodes are as quick to score in full.
 const MIN_NODES: usize = 6;
 /// A lead in distance that is far above the rounding errors of the full scores.
 const MIN_LEAD: f64 = 1e-11;
 
-/// Minimums are taken in this many independent lanes, which the processor computes side by side.
-const LANES: usize = 4;
-/// The share of the entries that fill up the last lanes. It is never the best.
-const PADDING: f64 = 1e100;
+/// A node within its level. The fields are in the order in which they decide.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Member {
+    /// The bits of its memory share. Numbers that are not negative have the order of their bits.
+    memory: u64,
+    name_rank: u32,
+    position: u32,
+}
 
-/// The bits of a distance that hold the rank of its node's name.
-const TAG: u64 = 0x3ff;
+impl Member {
+    fn new(position: usize, node: &Alternative) -> Member {
+        let memory = node.share[MEMORY].to_bits();
+        Member { memory, name_rank: node.name_rank, position: position as u32 }
+    }
+}
+
+/// The nodes that have one CPU share.
+struct Level {
+    /// The shares of its best member.
+    share: Pair,
+    /// The best one is last. There is at least one.
+    members: Vec<Member>,
+}
 
 /// The shares of nodes of one size, with their statistics.
 pub(super) struct EqualNodes {
-    /// The CPU shares and the memory shares.
-    shares: [Vec<f64>; 2],
-    name_ranks: Vec<u64>,
-    /// The position of each node, by the rank of its name.
-    positions: Vec<usize>,
-    /// The [`tagged`] distances for the VM that was ranked last. They are infinite except for candidates.
-    distances: Vec<f64>,
+    /// By ascending CPU share.
+    levels: Vec<Level>,
+    /// The lists of removed levels, for reuse.
+    spare_lists: Vec<Vec<Member>>,
     squares: Pair,
     lowest: Pair,
     highest: Pair,
@@ -45,114 +63,107 @@ impl EqualNodes {
     /// Returns `None` unless there are many nodes, and all have the same size.
     pub(super) fn new(nodes: &[Alternative]) -> Option<EqualNodes> {
         let size = nodes.get(MIN_NODES - 1)?.size;
-        let last_rank = nodes.iter().map(|node| node.name_rank).max()?;
-        (u64::from(last_rank) <= TAG && nodes.iter().all(|node| node.size == size)).then_some(())?;
-        let of = |resource: usize| nodes.iter().map(move |node| node.share[resource]);
-        let length = nodes.len().next_multiple_of(LANES);
-        let padded = |resource| of(resource).chain(std::iter::repeat(PADDING)).take(length);
-        let (mut name_ranks, mut positions) = (vec![0; length], vec![0; last_rank as usize + 1]);
-        for (position, node) in nodes.iter().enumerate() {
-            name_ranks[position] = node.name_rank.into();
-            positions[node.name_rank as usize] = position;
-        }
-        Some(EqualNodes {
-            name_ranks,
-            positions,
-            distances: vec![0.0; length],
-            shares: [0, 1].map(|resource| padded(resource).collect()),
-            squares: pair_from_fn(|resource| of(resource).map(|share| share * share).sum()),
-            lowest: pair_from_fn(|resource| of(resource).fold(f64::INFINITY, fast_min)),
-            highest: pair_from_fn(|resource| of(resource).fold(0.0, fast_max)),
+        nodes.iter().all(|node| node.size == size).then_some(())?;
+        let mut equal = EqualNodes {
+            levels: Vec::with_capacity(nodes.len()),
+            spare_lists: Vec::new(),
+            squares: [0.0; 2],
+            lowest: [f64::INFINITY; 2],
+            highest: [0.0; 2],
             per_size: size.map(f64::recip),
             per_node: 1.0 / nodes.len() as f64,
-        })
+        };
+        for (position, node) in nodes.iter().enumerate() {
+            equal.insert(position, node);
+        }
+        Some(equal)
     }
 
-    /// Raises the shares of a node.
-    pub(super) fn set_share(&mut self, position: usize, share: Pair) {
-        for (resource, after) in share.into_iter().enumerate() {
-            let before = std::mem::replace(&mut self.shares[resource][position], after);
-            self.squares[resource] += after * after - before * before;
-            self.highest[resource] = fast_max(self.highest[resource], after);
-            if before == self.lowest[resource] {
-                self.lowest[resource] = minimum(&self.shares[resource]);
-            }
+    /// Replaces a node with the same node after it has received a VM.
+    #[inline]
+    pub(super) fn raise(&mut self, position: usize, before: &Alternative, after: &Alternative) {
+        let index = self.level_index(before.share);
+        let members = &mut self.levels[index].members;
+        if members.last().is_some_and(|best| best.position as usize == position) {
+            members.pop();
+        } else {
+            members.retain(|member| member.position as usize != position);
+        }
+        match members.last() {
+            Some(best) => self.levels[index].share[MEMORY] = f64::from_bits(best.memory),
+            None => self.spare_lists.push(self.levels.remove(index).members),
+        }
+        self.squares = pair_from_fn(|resource| {
+            self.squares[resource] - before.share[resource] * before.share[resource]
+        });
+        self.insert(position, after);
+        self.lowest[CPU] = self.levels[0].share[CPU];
+        if before.share[MEMORY] == self.lowest[MEMORY] {
+            let shares = self.levels.iter().map(|level| level.share[MEMORY]);
+            self.lowest[MEMORY] = shares.fold(f64::INFINITY, fast_min);
         }
     }
 
-    /// The best of the `node_count` nodes that are candidates, or `None` if another is too close to tell.
-    pub(super) fn clear_winner(
-        &mut self,
-        node_count: usize,
+    /// The position that the level of these shares has, or would have.
+    #[inline(always)]
+    fn level_index(&self, share: Pair) -> usize {
+        self.levels.partition_point(|level| level.share[CPU] < share[CPU])
+    }
+
+    fn insert(&mut self, position: usize, node: &Alternative) {
+        let (share, index) = (node.share, self.level_index(node.share));
+        if self.levels.get(index).is_none_or(|level| level.share[CPU] != share[CPU]) {
+            let members = self.spare_lists.pop().unwrap_or_default();
+            self.levels.insert(index, Level { share, members });
+        }
+        let (level, member) = (&mut self.levels[index], Member::new(position, node));
+        level.members.insert(level.members.partition_point(|other| *other > member), member);
+        level.share[MEMORY] = fast_min(level.share[MEMORY], share[MEMORY]);
+        self.squares =
+            pair_from_fn(|resource| self.squares[resource] + share[resource] * share[resource]);
+        self.lowest = pair_from_fn(|resource| fast_min(self.lowest[resource], share[resource]));
+        self.highest = pair_from_fn(|resource| fast_max(self.highest[resource], share[resource]));
+    }
+
+    /// The position of the best of all nodes, or `None` if another is too close to tell.
+    #[inline]
+    pub(super) fn clear_winner(&self, vm: Pair) -> Option<usize> {
+        let estimate = Estimate::new(self, vm);
+        let (mut best, mut nearest, mut runner_up) = (0, f64::INFINITY, f64::INFINITY);
+        for (index, level) in self.levels.iter().enumerate() {
+            let parts = estimate.squared_parts(level.share);
+            if parts[CPU] >= runner_up {
+                break;
+            }
+            let distance = parts[CPU] + parts[MEMORY];
+            runner_up = fast_min(runner_up, fast_max(nearest, distance));
+            best = std::hint::select_unpredictable(distance < nearest, index, best);
+            nearest = fast_min(nearest, distance);
+        }
+        let level = &self.levels[best];
+        let (winner, lead) = (level.members.last()?, estimate.lead(level.share));
+        let next = level.members.iter().rfind(|member| member.memory != winner.memory);
+        let is_clear = next
+            .is_none_or(|next| lead.beats([level.share[CPU], f64::from_bits(next.memory)]))
+            && (runner_up > lead.cutoff || self.levels.iter().all(|other| lead.beats(other.share)));
+        is_clear.then_some(winner.position as usize)
+    }
+
+    /// The same among the nodes at these positions.
+    pub(super) fn clear_winner_among(
+        &self,
+        nodes: &[Alternative],
         vm: Pair,
-        candidates: impl Iterator<Item = usize>,
+        candidates: &[usize],
     ) -> Option<usize> {
         let estimate = Estimate::new(self, vm);
-        let nearest = if candidates.size_hint().0 == node_count {
-            self.measure_all(&estimate)
-        } else {
-            self.distances.fill(f64::INFINITY);
-            for position in candidates {
-                let distance = estimate.squared_distance(self.share(position));
-                self.distances[position] = tagged(distance, self.name_ranks[position]);
-            }
-            minimum(&self.distances)
-        };
-        let rank = nearest.is_finite().then(|| nearest.to_bits() & TAG)?;
-        let winner = self.positions[rank as usize];
-        let share = self.share(winner);
-        (!self.has_rival(share, estimate.cutoff(share)?)).then_some(winner)
+        let winner = *candidates.iter().min_by_key(|position| {
+            let node = &nodes[**position];
+            (estimate.squared_distance(node.share).to_bits(), node.name_rank)
+        })?;
+        let lead = estimate.lead(nodes[winner].share);
+        candidates.iter().all(|other| lead.beats(nodes[*other].share)).then_some(winner)
     }
-
-    #[inline(always)]
-    fn share(&self, position: usize) -> Pair {
-        pair_from_fn(|resource| self.shares[resource][position])
-    }
-
-    /// Sets the distances of all nodes, and returns the lowest.
-    #[inline(always)]
-    fn measure_all(&mut self, estimate: &Estimate) -> f64 {
-        let [cpu, memory] = [0, 1].map(|resource| self.shares[resource].as_chunks::<LANES>().0);
-        let nodes = cpu.iter().zip(memory).zip(self.name_ranks.as_chunks::<LANES>().0);
-        let mut nearest = [f64::INFINITY; LANES];
-        for (((cpu, memory), ranks), distances) in nodes.zip(self.distances.as_chunks_mut().0) {
-            *distances = std::array::from_fn::<_, LANES, _>(|lane| {
-                tagged(estimate.squared_distance([cpu[lane], memory[lane]]), ranks[lane])
-            });
-            nearest = std::array::from_fn(|lane| fast_min(distances[lane], nearest[lane]));
-        }
-        minimum(&nearest)
-    }
-
-    /// Whether a candidate with other shares than these is within a distance. Those with the same
-    /// shares have the same score, and lose by their names.
-    #[inline(always)]
-    fn has_rival(&self, share: Pair, cutoff: f64) -> bool {
-        let nodes = self.shares[0].iter().zip(&self.shares[1]).zip(&self.distances);
-        nodes.fold(false, |has_rival, ((cpu, memory), distance)| {
-            has_rival | (*distance <= cutoff) & ((*cpu != share[0]) | (*memory != share[1]))
-        })
-    }
-}
-
-/// A distance with a name's rank in its lowest bits. That changes it by far less than [`MIN_LEAD`].
-#[inline(always)]
-fn tagged(distance: f64, name_rank: u64) -> f64 {
-    f64::from_bits(distance.to_bits() & !TAG | name_rank)
-}
-
-#[inline(always)]
-fn squared_length([cpu, memory]: Pair) -> f64 {
-    cpu * cpu + memory * memory
-}
-
-#[inline(always)]
-fn minimum(values: &[f64]) -> f64 {
-    let mut lanes = [f64::INFINITY; LANES];
-    for chunk in values.as_chunks::<LANES>().0 {
-        lanes = std::array::from_fn(|lane| fast_min(chunk[lane], lanes[lane]));
-    }
-    fast_min(fast_min(lanes[0], lanes[2]), fast_min(lanes[1], lanes[3]))
 }
 
 /// A lower bound on the distances to the best costs, for one VM.
@@ -214,21 +225,61 @@ impl Estimate {
         [means, peaks]
     }
 
+    /// What each resource adds to the squared distance.
     #[inline(always)]
-    fn squared_distance(&self, share: Pair) -> f64 {
+    fn squared_parts(&self, share: Pair) -> Pair {
         let [means, peaks] = self.terms(share);
-        squared_length(means) + squared_length(peaks)
+        sum_of_squares(means, peaks)
     }
 
-    /// The squared distance beyond which every node loses to one with this share.
     #[inline(always)]
-    fn cutoff(&self, share: Pair) -> Option<f64> {
+    fn squared_distance(&self, share: Pair) -> f64 {
+        let parts = self.squared_parts(share);
+        parts[CPU] + parts[MEMORY]
+    }
+
+    /// The lead of a node with these shares over the others.
+    #[inline(always)]
+    fn lead(&self, share: Pair) -> Lead<'_> {
         let [means, peaks] = self.terms(share);
         let means = pair_from_fn(|resource| means[resource] * self.mean_error[resource]);
         let peaks = pair_from_fn(|resource| peaks[resource] * self.peak_error[resource]);
-        let at_most = (squared_length(means) + squared_length(peaks)).sqrt();
+        let parts = sum_of_squares(means, peaks);
+        let at_most = (parts[CPU] + parts[MEMORY]).sqrt();
         let span = self.squared_distance(self.highest).sqrt();
-        let cutoff = (at_most + MIN_LEAD) * span / (span - at_most);
-        (at_most < span).then_some(cutoff * cutoff)
+        let cutoff = if at_most < span {
+            (at_most + MIN_LEAD) * span / (span - at_most)
+        } else {
+            f64::INFINITY
+        };
+        let min_advantage = fast_max(MIN_ADVANTAGE * span, MIN_LEAD);
+        Lead { estimate: self, share, cutoff: cutoff * cutoff, min_advantage }
+    }
+}
+
+#[inline(always)]
+fn sum_of_squares(means: Pair, peaks: Pair) -> Pair {
+    pair_from_fn(|resource| means[resource] * means[resource] + peaks[resource] * peaks[resource])
+}
+
+/// Decides which nodes certainly lose to one node.
+struct Lead<'a> {
+    estimate: &'a Estimate,
+    share: Pair,
+    /// The squared distance beyond which every node loses.
+    cutoff: f64,
+    /// The difference in a weighted cost that survives rounding.
+    min_advantage: f64,
+}
+
+impl Lead<'_> {
+    /// Whether a node with these shares has a lower score, or the same shares and so the same score.
+    #[inline(always)]
+    fn beats(&self, other: Pair) -> bool {
+        let excess = pair_from_fn(|resource| other[resource] - self.share[resource]);
+        let costs = pair_from_fn(|resource| excess[resource] * self.estimate.mean_slope[resource]);
+        let is_dominated = fast_min(excess[CPU], excess[MEMORY]) >= 0.0
+            && fast_max(costs[CPU], costs[MEMORY]) > self.min_advantage;
+        is_dominated || other == self.share || self.estimate.squared_distance(other) > self.cutoff
     }
 }

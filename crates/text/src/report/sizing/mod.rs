@@ -148,7 +148,14 @@ pub fn table(sizing: &Sizing) -> Table {
 /// The status, with what it depends on.
 pub fn status_label(design: &Design) -> String {
     let first = design.assessed_clusters().next().filter(|_| design.summary.status.recovers());
-    match first.map(|(plan, assessment)| setup::prerequisites(plan, assessment)) {
+    let needs = first.map(|(plan, assessment)| {
+        let mut needs = setup::prerequisites(plan, assessment);
+        needs.extend(
+            design.space_for_one_more().map(|added| format!("{added} more on the SAN or NAS")),
+        );
+        needs
+    });
+    match needs {
         Some(needs) if !needs.is_empty() => {
             format!("{} with {}", design.summary.label, list(needs, usize::MAX))
         }
@@ -283,7 +290,12 @@ fn storage(design: &Design) -> Option<String> {
             Some(size) if size < needed => {
                 format!(" Today's has {size}, which is {} too little.", needed.minus(size))
             }
-            Some(size) => format!(" Today's has {size}."),
+            Some(size) => match design.space_for_one_more() {
+                Some(added) => {
+                    format!(" Today's has {size}, which is {added} too little for one more VM.")
+                }
+                None => format!(" Today's has {size}."),
+            },
             None => String::new(),
         };
         return Some(format!("The SAN or NAS needs {needed} of usable space.{present}"));
