@@ -54,7 +54,9 @@ pub(crate) fn parallel(
     serial: &RollingUpdate,
     effort: Effort,
 ) -> Option<RollingUpdate> {
-    with_platform(plan, assessment, effort, |platform, check| {
+    // A wave that does not pass is never shown, so it needs no explanation.
+    let check_effort = Effort { explains: false, ..effort };
+    with_efforts(plan, assessment, effort, check_effort, |platform, check| {
         parallel_update(platform, serial, check)
     })
 }
@@ -97,6 +99,17 @@ fn with_platform<T>(
     effort: Effort,
     run: impl FnOnce(&mut DrainPlatform, WaveCheck) -> T,
 ) -> T {
+    with_efforts(plan, assessment, effort, effort, run)
+}
+
+/// Like [`with_platform`], with an effort of its own for the checks of each wave.
+fn with_efforts<T>(
+    plan: &Plan,
+    assessment: &Assessment,
+    effort: Effort,
+    check_effort: Effort,
+    run: impl FnOnce(&mut DrainPlatform, WaveCheck) -> T,
+) -> T {
     let released = released_from_images(plan, assessment, effort);
     let (plan, assessment) = match &released {
         Some((plan, assessment)) => (plan, assessment),
@@ -117,7 +130,7 @@ fn with_platform<T>(
         &make_space,
         effort,
     );
-    run(&mut platform, &checker(plan, assessment, effort))
+    run(&mut platform, &checker(plan, assessment, check_effort))
 }
 
 /// The same cluster in which no VM is held by an ISO image, which a drain ejects. `None` if none is.

@@ -267,6 +267,8 @@ fn size_without_margins(
     request: &Request,
     effort: Effort,
 ) -> Option<Vec<ClusterSize>> {
+    // Only the count is shown, and not why a smaller one fails.
+    let effort = Effort { explains: false, ..effort };
     let (mut plan, goal) = template.without_margins(workload, request);
     let clusters = size_clusters(&plan, &goal, effort).ok()?;
     let reserved_cores = clusters.iter().find_map(|size| {

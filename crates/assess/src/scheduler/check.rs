@@ -198,6 +198,16 @@ impl Simulator {
         self.check_within(cluster, placement, cluster.failures, MAX_STEPS_FOR_WORST, budget)
     }
 
+    /// Like [`Simulator::check`], but it ends at the first unsuccessful recovery. It passes in the same cases.
+    pub(crate) fn check_until_failure(
+        &self,
+        cluster: &Cluster,
+        placement: &Placement,
+    ) -> RestartCheck {
+        let budget = &mut Budget::new(self.has_long_budget);
+        self.check_within(cluster, placement, cluster.failures, 0, budget)
+    }
+
     /// The check that the headroom runs for a placement with this many new VMs.
     pub(crate) fn check_additions(
         &self,

@@ -259,8 +259,12 @@ impl Assessment {
         effort: Effort,
     ) {
         self.findings.memory = memory_basis::compare(plan, self, effort);
-        self.restart = CheckedPlacement::find(checked, &self.placement)
-            .unwrap_or_else(|| self.simulator.check(&self.cluster, &self.placement));
+        let (simulator, cluster, placement) = (&self.simulator, &self.cluster, &self.placement);
+        self.restart = match CheckedPlacement::find(checked, placement) {
+            Some(restart) => restart,
+            None if effort.explains => simulator.check(cluster, placement),
+            None => simulator.check_until_failure(cluster, placement),
+        };
         self.evaluate_tested_placement(plan, effort);
         self.findings.assumed_reserve = reserve::deciding_default(plan, self, effort);
         self.findings.spread = spread::check(plan, self, checked);

@@ -5,13 +5,15 @@
 //!
 //! Invariant: the order by name is always simulated, and only it counts against the check's budget.
 
+use std::cell::LazyCell;
+
 use headroom_solver::cluster::{Dimension, HostIndex, VmIndex};
 
 use super::{Engine, Judgment, SchedulerModel};
 use crate::scheduler::budget::Budget;
 use crate::scheduler::layout::RestartBatch;
 use crate::scheduler::order::Shuffler;
-use crate::scheduler::pacemaker::Strategy;
+use crate::scheduler::pacemaker::{self, Strategy};
 use crate::scheduler::prediction::Prediction;
 
 /// If every host keeps this percentage of the largest restarting VM free, one order suffices.
@@ -27,7 +29,10 @@ impl Engine<'_> {
     /// The worst result in the sampled orders.
     pub(super) fn judge_weighing(&self, failed: &[HostIndex], budget: &mut Budget) -> Judgment {
         let largest = self.restarting(failed).map(RestartBatch::memory).max().unwrap_or(0);
-        let mut is_wide = self.balances_memory() && self.has_loose_rules(failed);
+        let is_loose = self.balances_memory() && self.has_loose_rules(failed);
+        let is_short =
+            is_loose && failed.len() > 1 && self.restarting(failed).count() > MAX_FULLY_SAMPLED_VMS;
+        let mut is_wide = is_loose;
         let by_name =
             self.judge_observing(&self.models, 0, failed, false, budget, &mut |prediction| {
                 is_wide = is_wide && self.margin(prediction) >= largest * WIDE_MARGIN_PERCENT / 100;
@@ -35,7 +40,7 @@ impl Engine<'_> {
         if is_wide {
             return by_name;
         }
-        let judgment = if self.has_short_sample(failed) {
+        let judgment = if is_short {
             by_name
         } else {
             self.judge_further_orders(by_name, failed, false, budget)
@@ -47,7 +52,7 @@ impl Engine<'_> {
         }
         let found = self
             .undirected_models()
-            .find_map(|model| self.fault_with_largest_last(model, failed, largest));
+            .find_map(|model| self.fault_with_largest_last(model, failed, largest, is_short));
         found.map_or(judgment, |found| Judgment::in_some_order(Box::new(found)))
     }
 
@@ -55,22 +60,13 @@ impl Engine<'_> {
         failed.iter().flat_map(|host| &self.layout.batches[*host])
     }
 
-    fn has_short_sample(&self, failed: &[HostIndex]) -> bool {
-        self.balances_memory()
-            && failed.len() > 1
-            && self.restarting(failed).count() > MAX_FULLY_SAMPLED_VMS
-            && self.has_loose_rules(failed)
-    }
-
     /// Whether each restarting VM can use most of the surviving hosts.
     fn has_loose_rules(&self, failed: &[HostIndex]) -> bool {
         let survivors = self.layout.hard.open_hosts().count().saturating_sub(failed.len());
         self.restarting(failed).all(|RestartBatch { claim, preferred, .. }| {
-            let blocked: usize = claim
-                .exclusions
-                .iter()
-                .map(|rule| self.layout.blocked_by_group[*rule as usize])
-                .sum();
+            let rules = claim.exclusions.iter();
+            let blocked: usize =
+                rules.map(|rule| self.layout.blocked_by_group[*rule as usize]).sum();
             claim.allowed.is_none()
                 && claim.demand[Dimension::GpuParts] == 0
                 && preferred.is_empty()
@@ -103,34 +99,49 @@ impl Engine<'_> {
     }
 
     /// An unsuccessful recovery in which the largest VM of each priority starts after the others.
+    /// With `is_short`, the others are not shuffled.
     fn fault_with_largest_last(
         &self,
         model: &SchedulerModel,
         failed: &[HostIndex],
         largest: i64,
+        is_short: bool,
     ) -> Option<Prediction> {
         let (layout, budget) = (&self.layout, &mut Budget::new(true));
         let memory = |vm: &VmIndex| layout.restart_memory()[vm.position()];
-        let restarts =
-            |vm: &VmIndex| layout.host_of(*vm).is_some_and(|host| failed.contains(&host));
-        let mut order = self.unordered_vms(model, failed);
-        // Each entry has the negated memory in its high 64 bits, then the position, and then the VM.
-        let entry = |(vm, position): (VmIndex, i128)| {
-            (i128::from(-memory(&vm)) << 64) + (position << 32) + i128::from(vm.0)
+        let simulator = layout.simulator;
+        let vms = self.restarting(failed).flat_map(|batch| layout.members(batch.unit));
+        // Each entry has the negated memory in its high 64 bits, then the name's rank, and then the VM.
+        let entry = |vm: VmIndex| {
+            let rank = i128::from(simulator.orders[0].ranks[vm]);
+            (i128::from(-memory(&vm)) << 64) + (rank << 32) + i128::from(vm.0)
         };
         let mut entries =
-            Vec::from_iter(order.extract_if(.., |vm| restarts(vm)).zip(0..).map(entry));
+            Vec::from_iter(vms.filter(|vm| !simulator.has_known_turn(*vm)).map(entry));
         entries.sort_unstable();
         let mut starts = Vec::from_iter(entries.into_iter().map(|entry| VmIndex(entry as u32)));
         if memory(starts.first()?) == memory(starts.last()?) {
             return None;
         }
         let last = self.take_first_of_each_priority(&mut starts);
-        let others = order.len();
+        let others = LazyCell::new(|| {
+            let restarts = |vm: VmIndex| {
+                layout.host_of(vm).is_some_and(|host| failed.contains(&host))
+                    && layout.is_managed(vm)
+            };
+            let mut others = self.unordered_vms(model, failed);
+            others.retain(|vm| !restarts(*vm));
+            others
+        });
         let mut run = |starts: &[VmIndex]| {
-            order.truncate(others);
-            order.extend(starts.iter().chain(&last));
-            self.run_in(model, &order, failed, budget)
+            let starts = [starts, &last].concat();
+            if let (SchedulerModel::Pacemaker(settings), Some(cib)) = (model, &self.cib)
+                && let Some(prediction) =
+                    pacemaker::simulate_with_last(layout, cib, &starts, failed, *settings, budget)
+            {
+                return Some(prediction);
+            }
+            self.run_in(model, &[&others[..], &starts].concat(), failed, budget)
         };
         let leveled = run(&starts)?;
         if !leveled.succeeds() {
@@ -140,7 +151,7 @@ impl Engine<'_> {
             SchedulerModel::Pacemaker(settings) => settings.strategy != Strategy::Balanced,
             _ => self.margin(&leveled) < largest * NARROW_MARGIN_PERCENT / 100,
         };
-        (is_narrow && !self.has_short_sample(failed)).then_some(())?;
+        (is_narrow && !is_short).then_some(())?;
         let mut shuffler = Shuffler::new(starts);
         (0..SHUFFLED_ORDERS)
             .filter_map(|_| run(shuffler.shuffle()))

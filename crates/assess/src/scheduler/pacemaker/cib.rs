@@ -193,6 +193,17 @@ impl<'a> Cib<'a> {
         (count as usize == ranks.len()).then_some(ranks)
     }
 
+    /// Numbers that order the resources as the configuration does, but with these VMs last. `None`
+    /// unless the configuration is derived from a plan.
+    pub(super) fn ranks_with_last(&self, last: &[VmIndex]) -> Option<Vec<u32>> {
+        (!self.by_vm.is_empty()).then_some(())?;
+        let mut ranks = Vec::from_iter(self.resources.iter().map(|resource| resource.rank));
+        for (vm, rank) in last.iter().zip(self.by_vm.len() as u32..) {
+            *ranks.get_mut(self.by_vm[*vm])? = rank;
+        }
+        Some(ranks)
+    }
+
     /// This configuration in another order of all VMs that have a host and were not imported. One that is
     /// derived from a plan only renumbers its resources.
     pub fn reordered(&self, layout: &Layout<'a>, vms: &[VmIndex]) -> Cib<'a> {

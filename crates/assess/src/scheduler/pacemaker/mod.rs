@@ -24,6 +24,7 @@ mod clones;
 mod colocation;
 mod constraint;
 mod counted;
+mod cursors;
 pub(super) mod imported;
 mod nodes;
 mod order;
@@ -92,10 +93,36 @@ pub fn simulate_in<'a>(
     settings: Settings,
     budget: &mut Budget,
 ) -> Option<Prediction> {
-    let nodes = layout.hard.open_hosts().filter(|host| !failed.contains(host)).count();
-    let Some((turns, settings)) = Turns::new(cib, order, settings, nodes) else {
-        return simulate(layout, &cib.reordered(layout, order), failed, settings, budget);
-    };
+    match Turns::new(cib, order, settings, surviving_nodes(layout, failed)) {
+        Some(turns) => simulate_turns(layout, cib, turns, failed, budget),
+        None => simulate(layout, &cib.reordered(layout, order), failed, settings, budget),
+    }
+}
+
+/// Like [`simulate_in`], for the configured order with these VMs last. `None` also if the whole order is needed.
+pub fn simulate_with_last<'a>(
+    layout: &Layout<'a>,
+    cib: &Cib<'a>,
+    last: &[VmIndex],
+    failed: &[HostIndex],
+    settings: Settings,
+    budget: &mut Budget,
+) -> Option<Prediction> {
+    let turns = Turns::with_last(cib, last, settings, surviving_nodes(layout, failed))?;
+    simulate_turns(layout, cib, turns, failed, budget)
+}
+
+fn surviving_nodes(layout: &Layout, failed: &[HostIndex]) -> usize {
+    layout.hard.open_hosts().filter(|host| !failed.contains(host)).count()
+}
+
+fn simulate_turns<'a>(
+    layout: &Layout<'a>,
+    cib: &Cib<'a>,
+    (turns, settings): (Turns, Settings),
+    failed: &[HostIndex],
+    budget: &mut Budget,
+) -> Option<Prediction> {
     let choices = &mut Choices::default();
     let outcome = Transition::run(layout, cib, &turns, failed, settings, choices, budget)?;
     let is_exact = !cib.is_approximate && choices.is_empty();

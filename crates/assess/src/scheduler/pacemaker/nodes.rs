@@ -63,6 +63,19 @@ impl Transition<'_> {
         self.host_state.is_open(host).then_some(host)
     }
 
+    /// The best node for the minimal or the utilization strategy, among those that have about this much
+    /// of the first attribute free. `None` if no node has that much.
+    #[inline]
+    fn first_node_with_room(&mut self, size: i64) -> Option<HostIndex> {
+        let (nodes, stride) = (&self.cib.nodes_by_name, self.cib.attribute_count);
+        let weight = u64::from(self.settings.strategy == Strategy::Utilization);
+        let cost = |host: HostIndex, size: i64| {
+            (size <= self.free[host.position() * stride] && self.host_state.is_open(host))
+                .then(|| weight * self.counts[host])
+        };
+        Some(nodes[self.cursors.first(size, nodes, cost)?])
+    }
+
     pub(super) fn ban_full_nodes(&self, scores: &mut [i32], demand: &[i64]) {
         if self.settings.strategy == Strategy::Default {
             return;
@@ -111,10 +124,21 @@ impl Transition<'_> {
         home: Option<HostIndex>,
         avoided: &[HostIndex],
     ) -> Option<HostIndex> {
-        // Try the cached ranking first. It ignores `home`, so it applies only if that is down or full.
+        // Try the cached rankings first. They ignore `home`, so they apply only if that is down or full.
+        let must_leave =
+            !home.is_some_and(|home| self.host_state.is_open(home) && self.fits(demand, home));
+        if matches!(self.settings.strategy, Strategy::Minimal | Strategy::Utilization)
+            && must_leave
+            && let Some(size) = demand.first().filter(|size| **size > 0)
+        {
+            let host = self.first_node_with_room(*size)?;
+            if self.fits(demand, host) && !avoided.contains(&host) {
+                return Some(host);
+            }
+        }
         if let (Strategy::Balanced, [attribute]) =
             (self.settings.strategy, &self.cib.compared_attributes[..])
-            && !home.is_some_and(|home| self.host_state.is_open(home) && self.fits(demand, home))
+            && must_leave
             && let Some(host) = self.best_balanced_node(*attribute)
         {
             if self.fits(demand, host) && !avoided.contains(&host) {
@@ -139,11 +163,7 @@ impl Transition<'_> {
             |host: HostIndex| 2 * counts[host.position()] + u64::from(Some(host) != home);
         match (self.settings.strategy, &self.cib.compared_attributes[..]) {
             (Strategy::Minimal, _) => {
-                // Most nodes are full, which their first attribute shows quickly.
-                let needed = demand.first().copied().unwrap_or(0);
-                let may_fit =
-                    |host: &HostIndex| needed <= 0 || needed <= free[host.position() * stride];
-                let mut nodes = self.cib.nodes_by_name.iter().copied().filter(may_fit);
+                let mut nodes = self.cib.nodes_by_name.iter().copied();
                 nodes.find(|host| self.host_state.is_open(*host) && is_usable(host))
             }
             (Strategy::Balanced, [attribute]) => self.min_node_by_key(
@@ -197,6 +217,16 @@ impl Transition<'_> {
             let down = Vec::from_iter(nodes.extract_if(.., |host| !self.host_state.is_open(*host)));
             nodes.extend(down);
             return nodes;
+        }
+        if let [attribute] = self.cib.compared_attributes[..] {
+            // This order is transitive. Each key has the state, the negated capacity and the name's rank.
+            let key = |(host, rank): (&HostIndex, i128)| {
+                let is_down = i128::from(!self.host_state.is_open(*host));
+                (is_down << 100) - (i128::from(self.free(*host)[attribute]) << 32) + rank
+            };
+            let mut keys = Vec::from_iter(nodes.iter().zip(0..).map(key));
+            keys.sort_unstable();
+            return keys.into_iter().map(|key| nodes[key as u32 as usize]).collect();
         }
         self.merge_sort(&mut nodes, &mut Vec::with_capacity(self.counts.len()));
         nodes

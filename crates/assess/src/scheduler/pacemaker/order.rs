@@ -10,7 +10,7 @@
 
 use std::cmp::Reverse;
 
-use headroom_model::base::sorting::{sort_by, sort_by_key};
+use headroom_model::base::sorting::sort_by;
 use headroom_model::model::pacemaker::INFINITY;
 use headroom_solver::cluster::{HostIndex, Size};
 
@@ -114,7 +114,12 @@ impl Transition<'_> {
         if let Turns::Ranked(ranks) = self.turns
             && !resources.is_sorted_by_key(|resource| ranks[*resource])
         {
-            sort_by_key(resources, |resource| ranks[*resource]);
+            // Each entry has the rank in its high 32 bits, and the resource in the low bits.
+            let entry = |resource: &usize| (i64::from(ranks[*resource]) << 32) | *resource as i64;
+            let mut entries = Vec::from_iter(resources.iter().map(entry));
+            entries.sort_unstable();
+            resources.clear();
+            resources.extend(entries.into_iter().map(|entry| entry as u32 as usize));
         }
         let home = |resource: &usize| cib.shortcuts.unconstrained.get(*resource);
         for neighbors in resources.chunk_by(|a, b| home(a) == home(b)) {

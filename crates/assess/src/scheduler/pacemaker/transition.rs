@@ -21,6 +21,7 @@ use headroom_solver::cluster::{Claim, FreeCapacity, HostIndex};
 use super::choices::Choices;
 use super::cib::{Cib, Control, Profile, Resource};
 use super::constraint::{Colocation, MergeOptions};
+use super::cursors::Cursors;
 use super::outcome::TransitionOutcome;
 use super::settings::Settings;
 use super::tournament::Tournament;
@@ -92,6 +93,8 @@ pub(super) struct Transition<'a> {
     pub(super) counts: Vec<u64>,
     /// The nodes in the order of the balanced strategy with one attribute. It is updated when it is needed.
     pub(super) ranking: Tournament,
+    /// The same for the minimal and the utilization strategy.
+    pub(super) cursors: Cursors,
     pub(super) scored: ScoreTable<'a>,
     pub(super) progress: Vec<AssignmentState>,
     pub(super) outcome: TransitionOutcome,
@@ -124,6 +127,7 @@ impl<'a> Transition<'a> {
             free: cib.capacities.clone(),
             counts: vec![0; cib.node_count()],
             ranking: Tournament::default(),
+            cursors: Cursors::default(),
             scored: ScoreTable { resources: &cib.resources, by_profile: Vec::new() },
             progress: vec![AssignmentState::Waiting; cib.resources.len()],
             outcome: TransitionOutcome::new(cib),

@@ -34,6 +34,18 @@ impl Turns {
         }
         Some((Turns::Listed(cib.by_priority(in_rank_order(&ranks))), settings))
     }
+
+    /// The same for the configured order with these VMs last, which takes far less time to describe.
+    pub(super) fn with_last(
+        cib: &Cib,
+        last: &[VmIndex],
+        settings: Settings,
+        nodes: usize,
+    ) -> Option<(Turns, Settings)> {
+        let ranks = cib.ranks_with_last(last).filter(|_| settings.strategy != Strategy::Default)?;
+        let settings = Settings { reversed: directions(cib, &ranks, settings, nodes)?, ..settings };
+        Some((Turns::Ranked(ranks), settings))
+    }
 }
 
 /// [`Settings::reversed`] for these ranks. Only a simple set can change its direction.

@@ -280,7 +280,8 @@ fn best_placement(
         best.offer(run, found);
     }
     // A placement from scratch moves most VMs of a large cluster, so it is the last resort.
-    for end in &untested {
+    let has_current_hosts = space.origin.0.iter().any(Option::is_some);
+    for end in untested.iter().filter(|_| has_current_hosts) {
         if !best.is_within(usize::MAX) {
             let found = run.test(end);
             best.offer(run, found);

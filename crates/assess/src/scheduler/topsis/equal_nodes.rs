@@ -19,22 +19,28 @@ use super::{
 
 /// Fewer nodes are as quick to score in full.
 const MIN_NODES: usize = 6;
+/// Up to this many levels, measuring each is faster than a branch that ends the scan early.
+const MIN_SCANNED_LEVELS: usize = 8;
 /// A lead in distance that is far above the rounding errors of the full scores.
 const MIN_LEAD: f64 = 1e-11;
 
-/// A node within its level. The fields are in the order in which they decide.
+/// A node within its level. The lowest is the best. It has the bits of its memory share, which are ordered as the
+/// shares are, then the rank of its name, and then its position.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Member {
-    /// The bits of its memory share. Numbers that are not negative have the order of their bits.
-    memory: u64,
-    name_rank: u32,
-    position: u32,
-}
+struct Member(u128);
 
 impl Member {
     fn new(position: usize, node: &Alternative) -> Member {
-        let memory = node.share[MEMORY].to_bits();
-        Member { memory, name_rank: node.name_rank, position: position as u32 }
+        let memory = u128::from(node.share[MEMORY].to_bits());
+        Member(memory << 64 | u128::from(node.name_rank) << 32 | position as u128)
+    }
+
+    fn memory(self) -> f64 {
+        f64::from_bits((self.0 >> 64) as u64)
+    }
+
+    fn position(self) -> usize {
+        self.0 as u32 as usize
     }
 }
 
@@ -52,6 +58,8 @@ pub(super) struct EqualNodes {
     levels: Vec<Level>,
     /// The lists of removed levels, for reuse.
     spare_lists: Vec<Vec<Member>>,
+    /// The union of the bits of all amounts of used memory. Two amounts differ by at least the lowest one.
+    memory_bits: i64,
     squares: Pair,
     lowest: Pair,
     highest: Pair,
@@ -67,6 +75,7 @@ impl EqualNodes {
         let mut equal = EqualNodes {
             levels: Vec::with_capacity(nodes.len()),
             spare_lists: Vec::new(),
+            memory_bits: 0,
             squares: [0.0; 2],
             lowest: [f64::INFINITY; 2],
             highest: [0.0; 2],
@@ -84,13 +93,13 @@ impl EqualNodes {
     pub(super) fn raise(&mut self, position: usize, before: &Alternative, after: &Alternative) {
         let index = self.level_index(before.share);
         let members = &mut self.levels[index].members;
-        if members.last().is_some_and(|best| best.position as usize == position) {
+        if members.last().is_some_and(|best| best.position() == position) {
             members.pop();
         } else {
-            members.retain(|member| member.position as usize != position);
+            members.retain(|member| member.position() != position);
         }
         match members.last() {
-            Some(best) => self.levels[index].share[MEMORY] = f64::from_bits(best.memory),
+            Some(best) => self.levels[index].share[MEMORY] = best.memory(),
             None => self.spare_lists.push(self.levels.remove(index).members),
         }
         self.squares = pair_from_fn(|resource| {
@@ -107,9 +116,11 @@ impl EqualNodes {
     /// The position that the level of these shares has, or would have.
     #[inline(always)]
     fn level_index(&self, share: Pair) -> usize {
-        self.levels.partition_point(|level| level.share[CPU] < share[CPU])
+        // The levels are few, and counting them has no branches to mispredict.
+        self.levels.iter().filter(|level| level.share[CPU] < share[CPU]).count()
     }
 
+    #[inline(always)]
     fn insert(&mut self, position: usize, node: &Alternative) {
         let (share, index) = (node.share, self.level_index(node.share));
         if self.levels.get(index).is_none_or(|level| level.share[CPU] != share[CPU]) {
@@ -118,6 +129,7 @@ impl EqualNodes {
         }
         let (level, member) = (&mut self.levels[index], Member::new(position, node));
         level.members.insert(level.members.partition_point(|other| *other > member), member);
+        self.memory_bits |= node.used[MEMORY] as i64;
         level.share[MEMORY] = fast_min(level.share[MEMORY], share[MEMORY]);
         self.squares =
             pair_from_fn(|resource| self.squares[resource] + share[resource] * share[resource]);
@@ -132,7 +144,7 @@ impl EqualNodes {
         let (mut best, mut nearest, mut runner_up) = (0, f64::INFINITY, f64::INFINITY);
         for (index, level) in self.levels.iter().enumerate() {
             let parts = estimate.squared_parts(level.share);
-            if parts[CPU] >= runner_up {
+            if index >= MIN_SCANNED_LEVELS && parts[CPU] >= runner_up {
                 break;
             }
             let distance = parts[CPU] + parts[MEMORY];
@@ -142,11 +154,13 @@ impl EqualNodes {
         }
         let level = &self.levels[best];
         let (winner, lead) = (level.members.last()?, estimate.lead(level.share));
-        let next = level.members.iter().rfind(|member| member.memory != winner.memory);
-        let is_clear = next
-            .is_none_or(|next| lead.beats([level.share[CPU], f64::from_bits(next.memory)]))
+        let beats_member = |memory: f64| lead.beats([level.share[CPU], memory]);
+        let smallest_gap = (self.memory_bits & -self.memory_bits) as f64 * self.per_size[MEMORY];
+        let mut memories = level.members.iter().rev().map(|member| member.memory());
+        let is_clear = (smallest_gap * estimate.mean_slope[MEMORY] > lead.min_advantage
+            || memories.find(|memory| *memory != winner.memory()).is_none_or(beats_member))
             && (runner_up > lead.cutoff || self.levels.iter().all(|other| lead.beats(other.share)));
-        is_clear.then_some(winner.position as usize)
+        is_clear.then_some(winner.position())
     }
 
     /// The same among the nodes at these positions.
