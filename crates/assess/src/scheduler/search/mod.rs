@@ -279,14 +279,6 @@ fn best_placement(
         let found = run.with_steps(steps, |run| anneal::find(run, start?, max_moves));
         best.offer(run, found);
     }
-    // A placement from scratch moves most VMs of a large cluster, so it is the last resort.
-    let has_current_hosts = space.origin.0.iter().any(Option::is_some);
-    for end in untested.iter().filter(|_| has_current_hosts) {
-        if !best.is_within(usize::MAX) {
-            let found = run.test(end);
-            best.offer(run, found);
-        }
-    }
     if !best.is_within(usize::MAX) {
         let solved =
             planned.into_iter().flat_map(|planned| [space.aligned(planned), planned.clone()]);
@@ -296,6 +288,14 @@ fn best_placement(
                 best.offer(run, found);
                 starts.push(start);
             }
+        }
+    }
+    // In a full cluster, a placement from scratch moves most VMs, whereas a sequence empties a few hosts.
+    let has_current_hosts = space.origin.0.iter().any(Option::is_some);
+    for end in untested.iter().filter(|_| has_current_hosts) {
+        if !best.is_within(space.units.len() / 2) {
+            let found = run.test(end);
+            best.offer(run, found);
         }
     }
     if !best.is_within(usize::MAX) {
