@@ -14,7 +14,7 @@ pub struct RequirementOptions {
     /// With --require, pass although this check is unconfirmed; repeat it for several
     #[arg(long, value_name = "CHECK", requires = "require", value_parser = check_parser())]
     pub accept: Vec<CheckKind>,
-    /// With --require, also fail if an update refreshed only the hosts or only the VMs
+    /// With --require, also fail if an update lists no VMs, or does not confirm the hosts
     #[arg(long, requires = "require")]
     pub strict: bool,
 }

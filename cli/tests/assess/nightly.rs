@@ -181,6 +181,28 @@ fn an_update_of_only_vms_is_strict_enough_if_they_run_on_all_hosts() {
 }
 
 #[test]
+fn an_update_of_only_vms_does_not_confirm_a_planned_upgrade() {
+    let full = without(&export(SMALL, ""), &["Beta"]);
+    let job = Job::new("planned-upgrade", &full, &["--set", "hosts[a1].memoryMib=200GiB"]);
+    let output = job.update(&without(&full, &["Cores", ",100,"]), &["--strict"]);
+    assert!(output.status == 1 && output.stderr.contains("hosts were not refreshed"), "{output:?}");
+    job.assert_passes(&full, &["--strict"]);
+}
+
+#[test]
+fn an_update_without_vcpus_keeps_those_of_the_plan_and_assumes_none() {
+    let hosts = without(HOSTS, &["Beta"]);
+    let full = format!("{hosts}\nVM,Count,Memory (GiB),vCPUs\nweb1,3,4,6\ndb,1,8,4\n");
+    let (job, sizes) =
+        (Job::new("no-vcpus", &full, &[]), "VM,Count,Memory (GiB)\nweb1,3,6\ndb,1,8\n");
+    let output = job.assert_passes(sizes, &[]);
+    assert!(!(output.stdout + &output.stderr).contains("vCPU count"));
+    assert!(!job.text().contains("\"vcpus\": 1"), "{}", job.text());
+    let output = job.update(&format!("{sizes}new,1,2\n"), &[]);
+    assert!(output.status == 1 && output.stderr.contains("vCPU count"), "{output:?}");
+}
+
+#[test]
 fn a_host_that_vanishes_with_its_running_vms_is_doubtful_whatever_the_status() {
     let partial = export(SMALL, BETA);
     let with_vm = |gib: u32| {

@@ -1,7 +1,8 @@
 //! Determines what an inventory states, so that an update keeps everything else.
 
 use headroom_model::base::code;
-use headroom_model::model::{CheckKind, ImportNote, NoteResult, Plan, PlatformId};
+use headroom_model::model::bounds::MAX_VMS;
+use headroom_model::model::{CheckKind, ImportNote, NoteResult, Plan, PlatformId, VmGroup};
 use headroom_model::settings::choices::Choice;
 use headroom_model::update::Stated;
 
@@ -120,8 +121,9 @@ pub(super) fn describe(
         .filter(|host| host.cores_assumed)
         .map(|record| short_name(&record.host.name))
         .collect();
-    stated.assumed_vcpus =
-        vms().filter(|vm| !vm.has_vcpus).map(|record| record.vm.name.clone()).collect();
+    let without_vcpus = vms().filter(|record| !record.has_vcpus).map(|record| &record.vm);
+    let members = without_vcpus.clone().flat_map(VmGroup::member_names).take(MAX_VMS as usize);
+    stated.assumed_vcpus = without_vcpus.map(|vm| vm.name.clone()).chain(members).collect();
 
     let mut fields = table_fields(inventory, vms().any(|vm| !vm.datastore.is_empty()));
     // An entirely blank column does not show that the VMs have left their hosts.

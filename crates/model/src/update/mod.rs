@@ -63,6 +63,8 @@ pub struct Update {
     is_unconfirmed: bool,
     /// The findings of the input that the user has already resolved.
     resolved: Vec<ImportNote>,
+    /// The input's finding about missing vCPUs, if the plan has them all.
+    supplied: Option<String>,
     /// The removed VMs that are suspect.
     omission: Option<Box<Omission>>,
     /// All removed VMs that were running.
@@ -119,6 +121,7 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
     let shortfall = notes::shortfall(before, stated);
     let gaps = notes::outdated_parts(before, stated, &unlisted_hosts, shortfall.as_deref());
     singles.import_notes.splice(0..0, gaps);
+    let supplied = notes::take_supplied_vcpus(before, &mut singles, &pairs, stated);
     let resolved = notes::update(&mut plan, &singles, stated, pairs.vms.contains(&None));
     rules::record_imported(&mut plan, before, &singles, &replaced_rules);
     guess::confirm_read_values(&mut plan, &singles, stated.has_hosts);
@@ -162,6 +165,7 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
         shortfall,
         is_unconfirmed,
         resolved,
+        supplied,
         omission,
         removal,
         cut_size,
@@ -210,6 +214,7 @@ impl Update {
             shortfall: None,
             is_unconfirmed: false,
             resolved: Vec::new(),
+            supplied: None,
             omission: None,
             removal: None,
             cut_size: None,
@@ -300,7 +305,8 @@ impl Update {
         let is_guess = self.plan.import_notes.iter().any(ImportNote::is_platform_guess);
         let has_sizes =
             || self.plan.hosts.iter().all(|host| host.memory.kib() > 0 && host.cores > 0);
-        let mut findings = self.resolved.iter().filter_map(|note| note.text.as_deref());
+        let resolved = self.resolved.iter().filter_map(|note| note.text.as_deref());
+        let mut findings = resolved.chain(self.supplied.as_deref());
         has_code(code::ASSUMED_PLATFORM) && !is_guess
             || has_code(code::UNKNOWN_SIZE) && has_sizes()
             || findings.any(|finding| warning.contains(finding))
