@@ -46,7 +46,15 @@ fn vms_that_do_not_fit_are_a_result_with_a_purchase() {
     assert_eq!(output.status, 0, "{}", output.stderr);
     assert_has(
         &output.stdout,
-        &["A on its 3 hosts", "Not safe:", "64 GiB short", "Add 64 GiB", "buy 1 host", "Borrow"],
+        &[
+            "A on its 3 hosts",
+            "Not safe:",
+            "64 GiB short",
+            "Add 64 GiB",
+            "buy 1 host",
+            "4 hosts in total",
+            "Borrow",
+        ],
     );
     let fragment = output.stdout.lines().find(|line| line.starts_with('#')).unwrap();
     assert_eq!(link::decode(fragment), document::decode(&std::fs::read_to_string(&path).unwrap()));

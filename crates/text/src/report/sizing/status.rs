@@ -56,7 +56,7 @@ fn causes(overview: Overview) -> Vec<Option<String>> {
     let missing = space::shortfall(overview)
         .filter(|_| summary.state(CheckKind::Storage) == CheckState::Fail);
     let disks =
-        missing.map(|space| format!("The storage is {space} too small for the VMs' disks."));
+        missing.map(|space| format!("The usable storage is {space} too small for the VMs' disks."));
     let storage = summary.leading_concern().filter(|check| check.kind == CheckKind::Storage);
     let first = match (missing_memory(overview), overview.target()) {
         (Some(memory), 0) => Some(format!("The hosts are {memory} short of memory.")),

@@ -9,7 +9,7 @@ use headroom_model::base::words::{capitalized, list, vms};
 use headroom_model::model::Plan;
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::processors::first_vendor_mismatch;
-use headroom_model::units::Memory;
+use headroom_model::units::{Memory, count};
 
 use super::super::setup;
 use crate::report::advice::fix_summary::purchase_grounds;
@@ -23,7 +23,9 @@ use crate::report::sizing::space;
 pub(in crate::report::sizing) fn purchase(fit: &Fit, overview: Overview) -> Option<String> {
     let steps = overview.steps_before_purchase();
     let mut sentences = Vec::from_iter(
-        overview.smallest_purchase().map(|bought| hardware(bought, steps.is_some())),
+        overview
+            .smallest_purchase()
+            .map(|bought| hardware(bought, overview.plan(), steps.is_some())),
     );
     if overview.smallest_purchase().is_some_and(SmallestPurchase::needs_witness) {
         sentences.push(PURCHASE_NEEDS_WITNESS.to_owned());
@@ -49,15 +51,22 @@ pub(in crate::report::sizing) fn purchase(fit: &Fit, overview: Overview) -> Opti
     Some(sentences.join(" "))
 }
 
-fn hardware(purchase: &SmallestPurchase, follows_steps: bool) -> String {
+fn hardware(purchase: &SmallestPurchase, plan: &Plan, follows_steps: bool) -> String {
     let host_needs = purchase.host_needs();
     let describe = |(fix, needs): &(Fix, Needs)| {
         let (memory, hosts) = fix.added_memory()?;
         Some(upgrade(memory, hosts) + &needs_clause(needs))
     };
     let memory = purchase.advised_upgrade().and_then(describe);
-    let hosts = (purchase.host_purchase())
-        .map(|hosts| format!("buy {}{}", describe_purchase(hosts), needs_clause(host_needs)));
+    // The given hosts may be a quote, so the number alone could be read as the whole order.
+    let hosts = purchase.host_purchase().map(|hosts| {
+        let total = count(plan.host_count() + hosts.hosts());
+        format!(
+            "buy {} ({total} hosts in total){}",
+            describe_purchase(hosts),
+            needs_clause(host_needs)
+        )
+    });
     let options = Vec::from_iter(memory.into_iter().chain(hosts)).join(", or ");
     let options = if follows_steps { format!("Then {options}") } else { capitalized(&options) };
     let advised = purchase.advised_upgrade().into_iter().map(|(_, needs)| needs);
