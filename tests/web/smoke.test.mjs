@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { dist, isOptimized, launchBrowser, openField, openPage, openView, OPTIMIZED_ONLY, servePage, viewOf } from './harness.mjs';
+import { dist, isOptimized, launchBrowser, openField, openPage, openView, OPTIMIZED_ONLY, servePage, settled, viewOf } from './harness.mjs';
 
 test('the page starts below any path without an error and without a request elsewhere', async (t) => {
   const served = await servePage(t, { below: '/some/where/' });
@@ -132,4 +132,18 @@ test('after the first visit the page opens without a connection, and a new versi
   await page.getByRole('application', { name: /^Maintenance timeline/ }).waitFor({ timeout: 30_000 });
   await page.evaluate(() => dispatchEvent(new Event('new-version')));
   await page.getByText('A new version of Headroom is available.').waitFor();
+});
+
+test('the top bar stops showing the earlier status while a calculation is slow', async (t) => {
+  const { page } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#/plan' });
+  await settled(page);
+  const cover = () => page.locator('.top-status').evaluate((status) => getComputedStyle(status, '::before').content);
+  assert.equal(await cover(), 'none');
+  await page.evaluate(() => { Worker.prototype.postMessage = () => {}; });
+  await page.getByLabel('Plan name').fill('Branch office');
+  await page.waitForFunction(() => {
+    const status = document.querySelector('.top-status.pending');
+    return status && getComputedStyle(status, '::before').visibility === 'visible';
+  });
+  assert.equal(await cover(), '"Calculating…"');
 });

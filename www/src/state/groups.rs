@@ -161,7 +161,7 @@ mod tests {
             [["web", "3", "4 GiB", "2"], ["db", "1", "16 GiB", "8"]]
                 .map(|row| row.map(str::to_owned))
         );
-        let invalid = paste_vms("web\t3\nweb\tlots\n");
+        let invalid = paste_vms("web\t1\nweb\tlots\n");
         assert!(
             invalid.is_err_and(|cause| test_support::wording::mentions(&cause, &["2", "lots"]))
         );

@@ -53,6 +53,14 @@ pub fn is_table_with_headers(text: &str) -> bool {
         || text.contains('\t') && first.split('\t').enumerate().any(is_above_numbers)
 }
 
+/// Whether a line that starts with a name fits the table's columns, but also a list without counts.
+fn may_lack_count(line: &[String]) -> bool {
+    let numbers = || line.iter().skip(1).filter(|text| !text.is_empty());
+    line.get(1).is_some_and(|count| starts_with_digit(count) && count != "1")
+        && numbers().count() < ROLES.len() - 1
+        && numbers().skip(1).all(|text| text.ends_with(|last: char| last.is_ascii_digit()))
+}
+
 /// Pasted cells, and where they go.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Paste {
@@ -81,6 +89,14 @@ impl Paste {
                     "The table has no column for “{text}” in line {number}. Copy the rows with their headers."
                 ));
             }
+        }
+        if let Some((number, line)) =
+            (first_line..).zip(&lines).find(|(_, line)| self.column == 0 && may_lack_count(line))
+        {
+            return Err(format!(
+                "“{}” in line {number} may be a count or the memory. Paste all four columns, or copy the rows with their headers.",
+                line[1]
+            ));
         }
         let named = self.named_rows(plan, &lines);
         // Beside rows that are matched by name, another name is a new row and not a rename.
@@ -257,6 +273,17 @@ mod tests {
         assert_eq!(sizes(vms), [4.0, 16.0, 8.0, 8.0]);
         let mixed = paste(TableKind::Vms, &[0, 1, 2, 3], 0, "x\t1\t16\t2\nnew\t1\t4\t2");
         assert_eq!(sizes(mixed), [8.0, 16.0, 8.0, 8.0, 4.0]);
+    }
+
+    #[test]
+    fn a_number_after_a_name_is_a_count_only_if_it_cannot_be_the_memory() {
+        for text in ["c\t64\t32", "a\t1\t64\t8\nc\t64\t32\t", "c\t64"] {
+            let refused = paste(TableKind::Hosts, &[0, 1], 0, text);
+            assert!(refused.is_err_and(|cause| cause.contains("“64”")), "{text}");
+        }
+        for text in ["a\t2\t64\t8", "a\t2\t64 GiB"] {
+            assert_eq!(paste(TableKind::Hosts, &[0, 1], 0, text).expect(text).hosts[0].count, 2);
+        }
     }
 
     #[test]
