@@ -118,8 +118,8 @@ pub(super) fn unlisted_hosts_sentence(hosts: &[String]) -> String {
     format!("VMs run on hosts that the plan does not have: {}.", name_list(hosts))
 }
 
-/// Removes the input's note about missing vCPUs, if each of those VMs keeps the ones that the plan has.
-/// Returns its finding, without the name of the table.
+/// Removes the input's note about missing vCPUs, if it has none at all and each VM keeps those of the plan.
+/// Returns its finding, without the name of the table. A single blank cell may show that the input is cut short.
 pub(super) fn take_supplied_vcpus(
     before: &Plan,
     input: &mut Plan,
@@ -127,8 +127,9 @@ pub(super) fn take_supplied_vcpus(
     stated: &Stated,
 ) -> Option<String> {
     let mut vms = input.vms.iter().zip(&pairs.vms);
-    let are_known = !before.import_notes.iter().any(ImportNote::is_about_vcpus)
-        && vms.all(|(vm, pair)| pair.is_some() || !stated.assumed_vcpus.contains(&vm.name));
+    let are_known = vms.len() > 1
+        && !before.import_notes.iter().any(ImportNote::is_about_vcpus)
+        && vms.all(|(vm, pair)| pair.is_some() && stated.assumed_vcpus.contains(&vm.name));
     let notes = &mut input.import_notes;
     let position = notes.iter().position(ImportNote::is_about_vcpus).filter(|_| are_known)?;
     let text = notes.remove(position).text;
