@@ -131,7 +131,8 @@ fn broken_promises(promised: (SummaryStatus, u32, u32), real: &Plan) -> Vec<Stri
 #[test]
 fn the_answers_hold_for_every_cluster_that_fits_the_words() {
     let (mut faults, mut by_memory, mut runs) = (Vec::new(), Vec::new(), [0, 0]);
-    for seed in sample(CLUSTERS) {
+    // The last seed is Safe only with a scheduler setting, which the headline names instead of the spread.
+    for seed in sample(CLUSTERS).into_iter().chain([2_707_957_533]) {
         let (plan, random) = (cluster(seed), &mut Random::new(seed + 1_000));
         let analysis = analyze(&plan);
         let now = analysis.overview().unwrap();
@@ -147,7 +148,10 @@ fn the_answers_hold_for_every_cluster_that_fits_the_words() {
         let Some(headroom) = overview.headroom().filter(|_| is_spread) else { continue };
         // Only the headroom rests on the spread if the VMs may run anywhere.
         let needs_no_spread = headroom.vms == 0 && words.contains("any host that has room");
-        assert!(words.contains("evenly") || needs_no_spread, "seed {seed}: {words}");
+        // A short list of each host's VMs takes the place of that word.
+        let names_spread = words.contains("evenly")
+            || words.contains("Run the VMs as shown") && words.contains("least full host");
+        assert!(names_spread || needs_no_spread, "seed {seed}: {words}");
         let mut plan = overview.plan().clone();
         plan.probe = Some(headroom.size);
         let promised = (overview.status(), overview.failures().count().unwrap(), headroom.vms);
