@@ -7,8 +7,9 @@
 use headroom_assess::scheduler::budget::Budget;
 use headroom_assess::scheduler::engine::Engine;
 use headroom_assess::scheduler::layout::Layout;
-use headroom_assess::scheduler::{Evidence, RestartState};
+use headroom_assess::scheduler::{Evidence, PreferenceGoal, RestartState, restart_preferences};
 use headroom_model::model::{Plan, PlatformId, Priority, Scheduler, SearchBudget};
+use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 use headroom_solver::cluster::HostIndex;
 use headroom_solver::packing::budget::{self, count_tally};
@@ -152,4 +153,25 @@ fn a_large_full_cluster_empties_a_few_hosts_instead_of_moving_most_vms() {
     let (moves, steps) = count_tally(|| analysis.overview().unwrap().moves().len());
     assert!((1..=4 * sizes.len()).contains(&moves), "{moves}");
     assert!(steps < 800_000_000, "{steps}");
+}
+
+#[test]
+fn restart_preferences_are_given_up_once_a_pair_of_hosts_defeats_them() {
+    // Each host has 80 GiB free, so the preferences of two failed hosts send too much to one host.
+    let sizes = [vec![64, 64], [16, 8, 8, 4, 4, 2, 2, 32].repeat(5)].concat();
+    let mut plan = plan(PlatformId::Proxmox, Some(Scheduler::ProxmoxBasic), &[&sizes[..]; 16]);
+    plan.policy.tolerate = Some(2);
+    for host in &mut plan.hosts {
+        (host.memory, host.cores) = (Memory::from_gib(sizes.iter().sum::<u64>() + 80), 64);
+    }
+    let Case { cluster, placement, .. } = Case::new(&plan);
+    let search = |goal| {
+        count_tally(|| restart_preferences(&plan, &cluster, &placement, goal, Effort::QUICK))
+    };
+    let ((whole, all_steps), (given_up, steps)) =
+        (search(PreferenceGoal::AnyHost), search(PreferenceGoal::Target));
+    let pinned = Case::new(&whole.applied_to(&plan, &cluster));
+    assert!(!whole.list.is_empty() && !pinned.simulator.passes(&pinned.cluster, &pinned.placement));
+    assert!(given_up.list.is_empty() && !given_up.unresolved.is_empty());
+    assert!(2 * steps < all_steps, "{steps} of {all_steps}");
 }
