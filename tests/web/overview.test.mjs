@@ -78,11 +78,19 @@ test('the example reacts, links to its own views, and is saved only by an edit',
 
 test('the board starts with the headline, fits a screen with the figures or the fixes, and has every host', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t, DESKTOP), await servePage(t));
+  // The box of the choices reserves space for three, and what stays blank may be off the screen.
+  const endOfFixes = async () => {
+    const reasons = await page.getByText('Reasons and calculation').first().boundingBox();
+    if (!(await page.locator('.choice-box').count())) return reasons.y;
+    await page.locator('.choice-box [role=status]').waitFor({ state: 'detached' });
+    const choices = await page.locator('.choice-box > div').boundingBox();
+    return Math.min(reasons.y, choices.y + choices.height);
+  };
   // A cluster that fails has its fixes on the screen in place of the three cards.
   const assertInView = async (name) => {
     const passes = /^(Safe|Tight)/.test(await page.locator('.verdict .word').first().textContent());
     const cards = await page.getByRole('region', { name: 'Placement' }).boundingBox();
-    const end = passes ? cards.y + cards.height : (await page.getByText('Reasons and calculation').first().boundingBox()).y;
+    const end = passes ? cards.y + cards.height : await endOfFixes();
     assert.ok(end <= 900, `${name} ends at ${end}`);
   };
   const misplaced = plain(Array(6).fill(64), [[48, 0], ...[1, 2, 3, 4, 5].map((at) => [24, at])]);
