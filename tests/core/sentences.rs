@@ -106,7 +106,8 @@ fn describe_failures(assessment: &FullAssessment) -> String {
 #[test]
 fn all_sentences_agree_on_the_unplaced_vm_and_its_shortfall() {
     let mut reasons_with_vm = 0;
-    for seed in test_support::oracle::rotating(plan_count()) {
+    // In plan 4027, the proof names a VM that has a host.
+    for seed in test_support::oracle::rotating(plan_count()).chain([4027]) {
         let plan = edge_case_plan(seed);
         let Some(assessment) = assess_fully(&plan, EFFORT).assessment else {
             continue;

@@ -62,6 +62,18 @@ fn describe_unplaced(state: &PlacementState) -> FailingSet {
         let claim = &cluster.kind_of(*unit).running;
         nearest_shortage(&state.before.obeyed, claim)
     });
+    let mut reason = state.homeless_reason.clone();
+    // The proof can name a VM that has a host in the tested placement. The reason must then
+    // describe the VM that has none.
+    if let (Some(Reason::FitsNowhere { kind, shortage }), Some(first)) =
+        (&mut reason, left_over.first())
+        && proved_shortage.is_none()
+        && cluster.unit_indices().any(|unit| cluster.unit(unit).kind == *kind)
+        && !state.before.obeyed.has_host_for(&cluster.kind_of(*first).running)
+    {
+        *kind = cluster.unit(*first).kind;
+        *shortage = nearest;
+    }
     FailingSet {
         hosts: Vec::new(),
         left_over_memory: memory_of(state, &left_over),
@@ -70,7 +82,7 @@ fn describe_unplaced(state: &PlacementState) -> FailingSet {
             _ => nearest,
         },
         left_over,
-        reason: state.homeless_reason.clone(),
+        reason,
     }
 }
 
