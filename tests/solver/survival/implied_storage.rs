@@ -140,3 +140,18 @@ fn ceph_without_a_number_of_drives_gets_a_warning() {
     // 2 GiB for Proxmox VE, and 8 GiB for the OSD of each drive.
     assert_eq!(reserve(&plan), Memory::from_gib(2 + 6 * 8));
 }
+
+#[test]
+fn replication_on_proxmox_reserves_the_zfs_cache() {
+    // The cache has a tenth of the memory, up to 16 GiB. KVM replicates without ZFS.
+    for (platform, installed, cache) in [
+        (PlatformId::Proxmox, 120, 12),
+        (PlatformId::Proxmox, 512, 16),
+        (PlatformId::KvmPacemaker, 120, 0),
+    ] {
+        let mut plan = cluster(platform, &[installed; 2]);
+        let without = reserve(&plan);
+        plan.storage.kind = Some(StorageKind::Replicated);
+        assert_eq!(reserve(&plan).minus(without), Memory::from_gib(cache), "{platform:?}");
+    }
+}

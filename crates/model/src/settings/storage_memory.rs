@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::base::sorting::inserted;
 use crate::model::platform::Fact;
 use crate::model::platform::curve::{Curve, interpolate};
-use crate::model::{HostGroup, Plan, Power, StorageKind};
+use crate::model::{HostGroup, Plan, PlatformId, Power, StorageKind};
 use crate::units::{DiskSpace, Memory};
 
 /// The kinds of storage that run services on the hosts.
@@ -59,7 +59,19 @@ pub fn assumed(kind: StorageKind) -> Option<Fact<Memory>> {
 /// The memory of all storage services on a host, or `None` if it runs none.
 pub(super) fn storage_memory(plan: &Plan, host: &HostGroup) -> Option<Fact<Memory>> {
     let kinds = KINDS.into_iter();
-    kinds.filter_map(|kind| memory_for_kind(plan, host, kind)).reduce(sum)
+    // Proxmox VE replicates only disks on ZFS.
+    let has_zfs = plan.platform == PlatformId::Proxmox
+        && plan.storage_kinds().any(|kind| kind == StorageKind::Replicated);
+    let services = kinds.filter_map(|kind| memory_for_kind(plan, host, kind));
+    services.chain(has_zfs.then(|| zfs_cache(host.memory))).reduce(sum)
+}
+
+/// The default limit of the ZFS cache on a Proxmox VE node with this much memory.
+pub fn zfs_cache(installed: Memory) -> Fact<Memory> {
+    Fact::verified(
+        Memory::from_mib(installed.kib() / 1024 / 10).min(Memory::from_gib(16)),
+        "Proxmox VE administration guide, ZFS: a cache of 10% of memory, at most 16 GiB, on nodes installed with 8.1 or later",
+    )
 }
 
 /// The memory that is assumed for Ceph on this host, because the plan omits its number of OSDs.

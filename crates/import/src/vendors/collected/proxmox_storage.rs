@@ -14,6 +14,7 @@ use headroom_model::model::{
     AccessKind, CheckKind, HostState, NoteResult, Protection, StorageKind,
 };
 use headroom_model::settings::host::host_reserve;
+use headroom_model::settings::storage_memory::zfs_cache;
 use headroom_model::units::{DiskSpace, Memory};
 use headroom_model::update::Guess;
 use serde_json::Value;
@@ -198,7 +199,7 @@ fn live_mappings(envelope: &Envelope<'_>) -> Result<BTreeSet<String>, Problem> {
     Ok(capable.map(|mapping| mapping.text("id").to_owned()).collect())
 }
 
-/// Adds the default limit of the ZFS cache to the reserve. Source: pve-docs, `local-zfs.adoc`.
+/// Adds the default limit of the ZFS cache to the reserve.
 fn reserve_zfs_cache(cluster: &mut CollectedCluster, nodes: &BTreeSet<&String>) {
     const ASSUMED_CACHE: Finding = Finding::informational(
         CheckKind::Capacity,
@@ -207,9 +208,8 @@ fn reserve_zfs_cache(cluster: &mut CollectedCluster, nodes: &BTreeSet<&String>) 
     for index in 0..cluster.plan.hosts.len() {
         let host = &cluster.plan.hosts[index];
         if nodes.contains(&host.name) {
-            let cache = Memory::from_mib(host.memory.kib() / 1024 / 10).min(Memory::from_gib(16));
             let (name, reserve) = (host.name.clone(), host_reserve(&cluster.plan, host).value);
-            let amount = reserve.plus(cache);
+            let amount = reserve.plus(zfs_cache(host.memory).value);
             if amount < host.memory {
                 cluster.guesses.push(Guess::Reserve {
                     host: name.clone(),
