@@ -6,7 +6,7 @@ use headroom_assess::assess::checks::SummaryStatus;
 use headroom_assess::assess::freedom::{LargeVmRule, PlacementFreedom};
 use headroom_assess::assess::{Assessment, assess};
 use headroom_model::model::{
-    FailureOrder, HostGroup, Plan, PlatformId, Priority, VmGroup, VmMemory,
+    FailureOrder, HostGroup, Plan, PlatformId, Priority, Scheduler, VmGroup, VmMemory,
 };
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
@@ -168,6 +168,40 @@ fn every_allowed_placement_of_a_small_cluster_passes() {
     }
     println!("{kinds:?} answers, {tried} placements");
     assert!(kinds.iter().all(|count| *count >= 100), "{kinds:?}");
+}
+
+#[test]
+fn proxmox_restarts_similar_vms_from_any_placement() {
+    let (basic, by_size) = (Scheduler::ProxmoxBasic, Scheduler::ProxmoxStatic);
+    // A host has 126 GiB for VMs, and one of two ends with three of the five or six VMs.
+    for (scheduler, vms, is_free) in [
+        (basic, &[40; 6][..], true),
+        (by_size, &[40; 6], true),
+        (basic, &[48, 40, 32, 8, 8], true),
+        (basic, &[48, 48, 32, 8, 8], false),
+        (by_size, &[48, 40, 32, 8, 8], false),
+    ] {
+        let mut plan = plan(PlatformId::Proxmox, &[128; 3], vms);
+        plan.policy.scheduler = Some(scheduler);
+        let assessment = assess(&plan, Effort::INTERACTIVE).unwrap();
+        assert_eq!(assessment.survives_anywhere(1), is_free, "{scheduler:?}, {vms:?}");
+        if is_free {
+            let cluster = &assessment.cluster;
+            let judge = &mut |placement: &Placement, _: &FreeCapacity| {
+                assert_passes(&plan, cluster, placement, 0)
+            };
+            each_placement(&mut FreeCapacity::empty(cluster, true), &mut Vec::new(), judge);
+        }
+    }
+}
+
+#[test]
+fn the_scheduler_is_not_blamed_if_equal_vms_fill_every_host() {
+    // Three hosts of 126 GiB run seven VMs each, although 23 would fit by the sum.
+    let plan = plan(PlatformId::Proxmox, &[128; 4], &[16; 18]);
+    let analysis = Analysis::for_plan(&plan);
+    let headroom = analysis.overview().unwrap().headroom().unwrap();
+    assert_eq!((headroom.vms, headroom.spare_vms(), headroom.fills_every_host()), (3, 5, true));
 }
 
 /// A typed cluster of equal hosts whose VMs fill this share of what one failure leaves.

@@ -14,7 +14,8 @@ use headroom_model::base::code;
 use headroom_model::model::{CheckKind, DiskBudget, FailureUnit, Plan, ProbeVm, Scheduler};
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::units::{CpuRatio, Percent};
-use headroom_solver::cluster::{Dimension, HostIndex, probe_vm};
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, probe_vm};
+use headroom_solver::survival::slack::{max_failed_hosts, sum_of_largest};
 
 use super::recommendation::Change;
 use crate::capacity::memory_sum::MemorySum;
@@ -43,6 +44,7 @@ pub struct VerifiedHeadroom {
     one_more: Option<OneMore>,
     spare_vms: u32,
     has_one_size: bool,
+    fills_every_host: bool,
     target: u32,
     failure_unit: FailureUnit,
     shares_disk_space: bool,
@@ -79,6 +81,8 @@ impl VerifiedHeadroom {
             |ratio: &CpuRatio| vcpus * 1000 > cores.saturating_mul(ratio.thousandths());
         let exceeds_load =
             |_: &Percent| vcpus_by_load(plan, cluster).is_some_and(|max| vcpus > max);
+        let has_one_size =
+            cluster.vms.iter().all(|vm| vm.claim.demand[Dimension::Memory] == each_kib);
         VerifiedHeadroom {
             gpus: plan.needs_gpus().then(|| plan.gpus_of_new_vm(size)),
             cpu_targets: (
@@ -105,10 +109,9 @@ impl VerifiedHeadroom {
             is_over_budget: matches!(cause, None | Some(HeadroomLimit::OverBudget(_))),
             memory_percent: sum.percent_with(each_kib * i64::from(vms)),
             spare_vms: u32::try_from(sum.spare().kib() / each_kib as u64).unwrap_or(u32::MAX),
-            has_one_size: cluster
-                .vms
-                .iter()
-                .all(|vm| vm.claim.demand[Dimension::Memory] == each_kib),
+            has_one_size,
+            fills_every_host: has_one_size
+                && max_equal_vms(cluster, each_kib) <= cluster.vms.len() as i64 + i64::from(vms),
             checks_disk_space: assessment.checks_disk_space(),
             disk_budget: cluster.disk_budget,
             shares_disk_space: plan
@@ -147,6 +150,11 @@ impl VerifiedHeadroom {
     /// Whether all VMs have the memory of the new ones, so that their order makes no difference.
     pub fn has_one_size(&self) -> bool {
         self.has_one_size
+    }
+
+    /// Whether VMs of one size then fill every host after a failure, so that no scheduler would do better.
+    pub fn fills_every_host(&self) -> bool {
+        self.fills_every_host
     }
 
     /// Whether the spare memory holds over twice as many VMs, and at least three more.
@@ -220,4 +228,12 @@ impl ChosenHosts {
 fn additions(size: ProbeVm, count: u32) -> Vec<Change> {
     let memory_mib = u32::try_from(size.memory.kib().div_ceil(1024)).unwrap_or(u32::MAX);
     Vec::from_iter((count > 0).then_some(Change::AddVms { count, memory_mib, vcpus: size.vcpus }))
+}
+
+/// How many VMs of this size the hosts can run after the largest failure.
+fn max_equal_vms(cluster: &Cluster, each_kib: i64) -> i64 {
+    let count = |host| cluster.host(host).capacity[Dimension::Memory] / each_kib;
+    let counts = Vec::from_iter(cluster.hosts_in_service().map(count));
+    let failed_hosts = max_failed_hosts(cluster, cluster.failures as usize);
+    counts.iter().sum::<i64>() - sum_of_largest(counts, failed_hosts)
 }

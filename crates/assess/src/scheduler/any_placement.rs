@@ -6,8 +6,9 @@
 //!
 //! Invariant: a pass is a proof. A failed test proves nothing.
 
-use headroom_solver::cluster::{Claim, Cluster, Dimension, Kind, Size};
-use headroom_solver::survival::slack::{blocked_hosts_by_group, max_failed_hosts};
+use headroom_model::model::Scheduler;
+use headroom_solver::cluster::{Claim, Cluster, Dimension, Kind, Size, Vm};
+use headroom_solver::survival::slack::{blocked_hosts_by_group, max_failed_hosts, sum_of_largest};
 
 use super::simulator::Simulator;
 use super::sum_test::{Rivals, keeps_a_host};
@@ -57,9 +58,12 @@ impl<'a> Totals<'a> {
             return false;
         }
         if !simulator.checks_capacity() {
-            // The scheduler may put every VM on one host.
-            return self.all.blocked_hosts < self.cluster.hosts_in_service().count()
-                && Dimension::ALL.into_iter().all(|dimension| self.fits_each_host(dimension));
+            let survivors =
+                self.cluster.hosts_in_service().count().saturating_sub(self.all.blocked_hosts);
+            // Any other scheduler may put every VM on one host.
+            let sharing_hosts = if self.picks_fewest_vms(simulator) { survivors } else { 1 };
+            return survivors > 0
+                && self.fit_each_host(self.cluster.units.len().div_ceil(sharing_hosts));
         }
         let class = |victim: &Victim| {
             (victim.allowed, victim.blocked_hosts, victim.demand[Dimension::GpuParts] > 0)
@@ -87,6 +91,36 @@ impl<'a> Totals<'a> {
     pub(crate) fn fits_each_host(&self, dimension: Dimension) -> bool {
         let mut hosts = self.cluster.hosts.iter().filter(|host| host.in_service);
         hosts.all(|host| self.all.total[dimension] <= host.capacity[dimension])
+    }
+
+    /// Whether each host in service can run any `count` of the units.
+    fn fit_each_host(&self, count: usize) -> bool {
+        let cluster = self.cluster;
+        Dimension::ALL.into_iter().all(|dimension| {
+            let demand = |unit| cluster.kind_of(unit).most.demand[dimension];
+            let largest = sum_of_largest(cluster.unit_indices().map(demand).collect(), count);
+            cluster.hosts_in_service().all(|host| largest <= cluster.host(host).capacity[dimension])
+        })
+    }
+
+    /// Whether each VM restarts on a host with the fewest VMs, which then has at most the average,
+    /// rounded up. The static scheduler of Proxmox VE does that if all hosts and all VMs are alike.
+    fn picks_fewest_vms(&self, simulator: &Simulator) -> bool {
+        let cluster = self.cluster;
+        let are_alike = || {
+            let nodes = cluster.hosts_in_service().map(|host| &simulator.nodes[host]);
+            let guests = cluster.vms.iter().map(|vm| simulator.guest(vm));
+            are_equal(nodes.map(|node| (node.cpus, node.installed)))
+                && are_equal(guests.map(|guest| (guest.vcpus, guest.configured)))
+        };
+        let counts = match simulator.effective.scheduler {
+            Scheduler::ProxmoxBasic => true,
+            Scheduler::ProxmoxStatic => are_alike(),
+            _ => false,
+        };
+        // A guest outside HA may not be counted, and a stopped one is counted only after it moves.
+        let is_counted = |vm: &Vm| vm.restarts && vm.unit.is_some() && !vm.is_stopped;
+        counts && self.all.total[Dimension::GpuParts] == 0 && cluster.vms.iter().all(is_counted)
     }
 
     /// Whether only the capacity and the rules that the sums count can keep a VM down.
@@ -158,4 +192,8 @@ impl<'a> Totals<'a> {
         }
         keeps_a_host(capacities, demand, &rivals)
     }
+}
+
+fn are_equal<T: PartialEq>(mut values: impl Iterator<Item = T>) -> bool {
+    values.next().is_none_or(|first| values.all(|value| value == first))
 }

@@ -42,13 +42,18 @@ pub(super) fn short_limit(verified: &VerifiedHeadroom) -> Option<String> {
             Some((_, Some(Dimension::Vms))) => "VMs per host",
             _ if uses_spare_memory(verified) || !verified.is_far_below_spare() => return None,
             Some((vm, lacks)) if vm.is_restricted || lacks.is_none() => "a rule",
-            _ if check.effect == Some(RestartEffect::HostOverloaded) => "the HA scheduler",
+            _ if is_by_scheduler(check, verified) => "the HA scheduler",
             Some((vm, _)) if vm.is_large => "a large VM",
             _ if check.kind == CheckKind::Restart => "the HA scheduler",
             _ => return None,
         },
     };
     Some(format!("limited by {limit}"))
+}
+
+/// Whether the scheduler overfills a host although another one has room.
+fn is_by_scheduler(check: &Check, verified: &VerifiedHeadroom) -> bool {
+    check.effect == Some(RestartEffect::HostOverloaded) && !verified.fills_every_host()
 }
 
 fn uses_spare_memory(verified: &VerifiedHeadroom) -> bool {
@@ -123,7 +128,7 @@ fn check_effect(check: &Check, verified: &VerifiedHeadroom, after: &str) -> Opti
         Some(Dimension::Vms) => format!("a host could exceed its maximum number of VMs{after}"),
         Some(Dimension::GpuParts) => runs_out("GPUs"),
         _ if uses_spare_memory(verified) => runs_out("memory"),
-        _ if check.effect == Some(RestartEffect::HostOverloaded) => overfilled_host(verified),
+        _ if is_by_scheduler(check, verified) => overfilled_host(verified),
         _ => stranded_vm(check, vm, verified, after),
     })
 }

@@ -214,9 +214,10 @@ fn an_overfull_host_is_named_and_no_placement_helps() {
 
 #[test]
 fn headline_mentions_the_assumed_even_spread() {
-    // The default scheduler of Proxmox VE ignores memory, so an uneven placement can overfill a host.
+    // No proof covers every placement for this scheduler, which does not check the free memory.
     let mut plan = simple_plan(&[16, 16, 16], &[(6, 0), (6, 1), (6, 2)]);
     plan.platform = headroom_model::model::PlatformId::Proxmox;
+    plan.policy.scheduler = Some(headroom_model::model::Scheduler::ProxmoxDynamic);
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
     let assessment = assessment(&plan);
     let text = verdict(assessment.capacity_only());
