@@ -271,7 +271,7 @@ fn optional_advice_raises_a_figure() {
 
 #[test]
 fn the_larger_headroom_adds_a_setting_to_its_chosen_hosts() {
-    let plan = typed(PlatformId::Proxmox, (5, 384), &[(61, 8), (20, 16), (1, 192)]);
+    let plan = typed(PlatformId::Proxmox, (5, 384), &[(70, 8), (20, 16), (1, 192)]);
     let analysis = analyze(&plan);
     let placed = analysis.overview().unwrap().second_plan().unwrap().overview();
     let larger = placed.larger_headroom().unwrap();

@@ -3,6 +3,7 @@
 use crate::report::Report;
 use crate::report::overview::Overview;
 
+use headroom_analysis::advice::fixes::Fix;
 use headroom_analysis::analysis::{Analysis, PlacementGoal};
 use headroom_analysis::what_if::{Change, what_if};
 use headroom_assess::assess::checks::SummaryStatus;
@@ -347,7 +348,15 @@ impl Routes<'_> {
                 by_moves.any(|action| action.then.plan.vms == plan.vms),
                 "no fix for: {sentence}"
             ),
-            None => assert!(by_moves.next().is_none(), "a fix in spite of: {sentence}"),
+            // Moves that pass by themselves yield only to a scheduler that needs at most half as many.
+            None => assert!(
+                by_moves.all(|action| {
+                    let first = &advice.actions[0];
+                    first.fixes().any(|fix| matches!(fix, Fix::SetScheduler(_)))
+                        && 2 * first.move_count() <= action.move_count()
+                }),
+                "a fix in spite of: {sentence}"
+            ),
         }
     }
 

@@ -5,7 +5,7 @@ use headroom_analysis::advice::fixes::{Action, Fix};
 use headroom_analysis::advice::moves::Moves;
 use headroom_analysis::analysis::{Analysis, PlacementGoal};
 use headroom_analysis::what_if::Change;
-use headroom_model::model::{Plan, PlatformId, Priority, VmGroup};
+use headroom_model::model::{Plan, PlatformId, Priority, Scheduler, VmGroup};
 use headroom_model::units::Memory;
 use headroom_output::what_if::serializable;
 use headroom_text::report::advice::{FixText, action_title};
@@ -160,4 +160,16 @@ fn no_listed_setting_outlasts_the_free_fix_and_its_moves_are_the_only_ones() {
     }
     println!("{by_moves} of {fixed} free fixes move VMs");
     assert!(by_moves > 0 && fixed > by_moves);
+}
+
+#[test]
+fn many_moves_yield_to_a_scheduler_that_needs_few() {
+    // The basic scheduler ignores the large VM's size, and needs three moves.
+    let vms = [vec![(192, 0)], vec![(8, 1); 9], vec![(8, 2); 9]].concat();
+    let plan = Plan { platform: PlatformId::Proxmox, ..simple_plan(&[256; 3], &vms) };
+    let analysis = analyze(&plan);
+    let fix = free_fix(&analysis).unwrap();
+    // One of the other hosts must go from 184 GiB free to 192 GiB.
+    assert!(fix.includes(&Fix::SetScheduler(Scheduler::ProxmoxStatic)), "{:?}", fixes_of(fix));
+    assert_eq!(fix.move_count(), 1);
 }

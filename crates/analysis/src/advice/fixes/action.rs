@@ -316,6 +316,16 @@ impl Action {
         self.placements().flat_map(|change| &change.moves).map(|moves| moves.steps.len()).sum()
     }
 
+    /// The number of its moves and restart preferences, each of which is work for one VM.
+    pub(super) fn changed_vms(&self) -> usize {
+        let count = |fix: &Fix| match fix {
+            Fix::Move(change) => change.moves_from_even_spread().unwrap_or(0) as usize,
+            Fix::InstallPreferences(vms) => *vms,
+            _ => 0,
+        };
+        self.move_count() + self.fixes().map(count).sum::<usize>()
+    }
+
     /// Whether it has so few moves that no licensed feature comes before it.
     pub(super) fn has_few_moves(&self) -> bool {
         (1..=FEW_MOVES).contains(&self.move_count())

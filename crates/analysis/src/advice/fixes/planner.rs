@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use headroom_assess::assess::checks::cpu::{exceeds_default_ratio, lacks_cores};
 use headroom_assess::assess::checks::{CheckState, SummaryStatus};
-use headroom_model::model::{CheckKind, Plan, Scheduler};
+use headroom_model::model::{CheckKind, Plan};
 use headroom_model::settings::Effort;
 use headroom_solver::packing::budget;
 use headroom_solver::survival::Verdict;
@@ -218,10 +218,8 @@ impl<'a> ActionPlanner<'a> {
     /// Starts again with a scheduler that weighs memory, if no fix recovers with the default one of
     /// Proxmox VE or Pacemaker. It passes with many more placements.
     fn switch_mode_first(&mut self, start: &Action) {
-        let mode = match start.then.assessment.simulator.effective.scheduler {
-            Scheduler::ProxmoxBasic => Scheduler::ProxmoxStatic,
-            Scheduler::PacemakerDefault => Scheduler::PacemakerBalanced,
-            _ => return,
+        let Some(mode) = restart::weighing_mode(&start.then.assessment) else {
+            return;
         };
         let fixes = &self.candidates.fixes;
         if (needs_restart_fix(&start.then) || fixes.iter().any(|fix| needs_restart_fix(&fix.then)))

@@ -17,13 +17,13 @@ use headroom_solver::packing::budget;
 
 use super::super::recommendation::Baseline;
 use super::super::shared::SharedSearches;
-use super::action::Action;
+use super::action::{Action, FEW_MOVES};
 use super::draft::Draft;
 use super::evaluation::PlanEvaluation;
 use super::fix::Fix;
 use super::no_fix::UnappliedFixes;
 use super::search::Goal;
-use super::{direct, lasting, more_vms, needed, planner, tied_vms};
+use super::{direct, lasting, more_vms, needed, planner, restart, tied_vms};
 
 /// What a cluster that is Not safe or Unconfirmed can do without a purchase.
 #[derive(Default)]
@@ -119,9 +119,36 @@ fn by_free_steps(
         Some(by_setting) => {
             (with_room(baseline, &by_setting, unapplied), Some(Action::clone(best)))
         }
-        None => (with_room(baseline, best, unapplied), None),
+        None => {
+            let action = with_room(baseline, best, unapplied);
+            (with_less_work(baseline, &action, unapplied).unwrap_or(action), None)
+        }
     };
     Recovery { action: Some(action), by_moves, ..Recovery::default() }
+}
+
+/// A fix that starts with a scheduler that weighs memory, if that saves at least half of the moves
+/// and restart preferences of `fix`, and has as good a result.
+fn with_less_work(baseline: Baseline, fix: &Action, unapplied: &UnappliedFixes) -> Option<Action> {
+    let mode = restart::weighing_mode(baseline.assessment)?;
+    (fix.changed_vms() > FEW_MOVES).then_some(())?;
+    let start = unapplied.check(restart::set_mode(baseline, mode))?;
+    let (switched, shared) = (start.baseline(baseline.effort), SharedSearches::default());
+    let rest = by_free_steps(switched, &start.then, &shared, unapplied, true).action?;
+    let action = start.followed_by(rest);
+    // Restart preferences must be set again for each new VM, so their headroom is no advantage.
+    let has_preferences = fix.fixes().any(|fix| matches!(fix, Fix::InstallPreferences(_)));
+    let is_better = 2 * action.changed_vms() <= fix.changed_vms()
+        && action.then.summary.status >= fix.then.summary.status
+        && action.is_fix_for(baseline)
+        && (action.leaves_room() || !fix.leaves_room())
+        && (action.headroom() > Some(0) || fix.headroom() == Some(0) || has_preferences);
+    // The placement answer offers the moves by themselves, so they must do no harm without the setting.
+    let has_harmless_moves = || {
+        let moves = action.without(baseline, |fix| matches!(fix, Fix::SetScheduler(_)));
+        moves.is_ok_and(|moves| moves.rejection(baseline).is_none())
+    };
+    (is_better && (has_preferences || has_harmless_moves())).then_some(action)
 }
 
 /// Extends a fix after which no VM can be added. It adds moves only to a proposed placement.

@@ -165,6 +165,15 @@ fn offered_modes(plan: &Plan) -> Vec<Scheduler> {
     modes
 }
 
+/// The mode that weighs memory, if the scheduler is a default one that only counts VMs.
+pub(super) fn weighing_mode(assessment: &Assessment) -> Option<Scheduler> {
+    match assessment.simulator.effective.scheduler {
+        Scheduler::ProxmoxBasic => Some(Scheduler::ProxmoxStatic),
+        Scheduler::PacemakerDefault => Some(Scheduler::PacemakerBalanced),
+        _ => None,
+    }
+}
+
 /// Switches to the first scheduler mode that passes the restart check and is harmless to apply.
 fn switch_mode(baseline: Baseline) -> Result<Action, NoFix> {
     let Baseline { plan, assessment, .. } = baseline;
