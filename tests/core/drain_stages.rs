@@ -8,7 +8,7 @@ use headroom_model::model::{HostGroup, Plan, PlatformId, Priority, VmGroup};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 use headroom_output::export::what_if_script;
-use headroom_text::report::what_if::headline;
+use headroom_text::report::what_if::{headline, reboot_warning};
 
 /// Each host has one VM of the group `dc1`, and one of `app1`.
 fn plan(platform: PlatformId, hosts: u32) -> Plan {
@@ -110,4 +110,23 @@ fn proxmox_maintenance_is_not_left_a_vm_that_must_restart() {
         assert!(headline(&result).contains("accept an interruption of dc1"));
         assert_eq!(result.steps.unwrap().single_and_automatic().0.len(), single_moves, "{kind}");
     }
+}
+
+#[test]
+fn a_script_states_the_status_during_the_reboot_if_that_is_worse() {
+    let script =
+        |hosts| what_if_script(&run(&plan(PlatformId::Proxmox, hosts), &[drain("h2")])).unwrap();
+    // With one of four votes away, another failure leaves two, and three are needed.
+    assert!(script(4).contains("Status while a drained host reboots: Not safe."));
+    assert!(!script(6).contains("Status while"));
+}
+
+#[test]
+fn a_second_drain_names_the_host_in_maintenance_whose_vote_it_needs() {
+    let warning = |hosts| {
+        let first = run(&plan(PlatformId::Proxmox, hosts), &[drain("h2")]);
+        reboot_warning(&run(&first.plan, &[drain("h3")]), "h3")
+    };
+    assert!(warning(4).unwrap().starts_with("Keep h2 running while you reboot h3."));
+    assert_eq!(warning(5), None);
 }

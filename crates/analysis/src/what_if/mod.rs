@@ -18,6 +18,7 @@ mod overload;
 mod preparations;
 pub mod prerequisites;
 mod proposal;
+mod reboot;
 mod relocate;
 mod request;
 mod restarts;
@@ -40,7 +41,7 @@ use crate::advice::recommendation::assess_current;
 use crate::advice::recommendation::edit::{Departure, EditedPlan};
 use crate::advice::recommendation::first_error;
 use headroom_assess::assess::FailureResult;
-use headroom_assess::assess::checks::{Check, CheckState, Summary, SummaryStatus};
+use headroom_assess::assess::checks::{Check, Summary, SummaryStatus};
 use headroom_assess::assess::tolerance::Tolerance;
 use headroom_assess::assess::{Assessment, Basis, assess_intermediate};
 use headroom_assess::migration::schedule::ShutdownReason;
@@ -53,12 +54,12 @@ use headroom_model::model::{CheckKind, HostState, MemoryBasis, Plan};
 use headroom_model::settings::Effort;
 use headroom_solver::cluster::{HostIndex, VmIndex};
 use headroom_solver::packing::budget;
-use headroom_solver::survival::{Health, Verdict};
+use headroom_solver::survival::Verdict;
 use headroom_solver::validate;
 
 use crate::advice::recommendation::{Baseline, Checked, Route};
 pub use request::Request;
-use restarts::{Restarts, host_indices};
+use restarts::Restarts;
 use search::ChangeSearch;
 
 /// The result of some changes.
@@ -77,6 +78,8 @@ pub struct WhatIf {
     pub during_reboot: Option<Summary>,
     /// The check that fails as soon as the drained hosts reboot, without any further failure.
     pub reboot_obstacle: Option<Check>,
+    /// The hosts that were already in maintenance, and the check that fails if they are off during that reboot too.
+    pub needed_in_maintenance: Option<(Vec<String>, Check)>,
     /// The VMs that the platform restarts or moves after the failures, each with its host.
     pub restarted: Vec<(String, String)>,
     /// The new VMs, each with its host.
@@ -313,40 +316,6 @@ impl WhatIf {
         self
     }
 
-    /// Assesses the changed plan with the drained hosts off, and records the result.
-    fn check_reboot(&mut self, drained: &[&String], effort: Effort) -> Result<(), Problem> {
-        let mut rebooting = self.plan.clone();
-        set_state(&mut rebooting, drained, HostState::Offline);
-        let assessment = assess_current(&rebooting, effort).map_err(first_error)?;
-        // A shortage of space is the same with the hosts off, but a reported fault of the cluster is not.
-        let is_lost = assessment.ground.after(0).overall() == Health::Lost;
-        let lost = assessment.failed_checks_now(&rebooting, effort).into_iter().filter(|_| is_lost);
-        let reported = assessment.open_notes().filter(|(note, check)| {
-            check.state == CheckState::Fail && note.vms.is_empty() && !note.is_about_local_storage()
-        });
-        self.reboot_obstacle = lost
-            .chain(reported.map(|(_, check)| check))
-            .find(|check| matches!(check.kind, CheckKind::Quorum | CheckKind::Storage))
-            .or_else(|| self.storage_lost_without(drained));
-        self.during_reboot = Some(assessment.counted_summary(&rebooting));
-        self.rebooting = Some(Box::new((rebooting, assessment)));
-        Ok(())
-    }
-
-    /// The changed plan while the drained hosts reboot, and its assessment. `None` without a drain.
-    pub fn rebooting(&self) -> Option<(&Plan, &Assessment)> {
-        self.rebooting.as_deref().map(|(plan, assessment)| (plan, assessment))
-    }
-
-    /// The storage check, if it fails while several hosts are off together. No rebuild fits in between.
-    fn storage_lost_without(&self, hosts: &[&String]) -> Option<Check> {
-        if hosts.len() < 2 || self.plan.host_count() != self.original.host_count() {
-            return None;
-        }
-        let checks = self.before.checks_lost_with(&host_indices(&self.original, hosts));
-        checks.into_iter().find(|check| check.kind == CheckKind::Storage)
-    }
-
     /// Makes a failure that stops the cluster the obstacle, because no step can follow it.
     fn stopped_by(self, check: Option<Check>) -> WhatIf {
         let is_reported = matches!(&self.obstacle, Some(Obstacle::Check(known))
@@ -380,6 +349,7 @@ impl WhatIf {
             during_reboot: None,
             rebooting: None,
             reboot_obstacle: None,
+            needed_in_maintenance: None,
             restarted: Vec::new(),
             added: Vec::new(),
             shut_down: Vec::new(),

@@ -3,6 +3,7 @@
 use headroom_analysis::what_if::WhatIf;
 use headroom_analysis::what_if::prerequisites::Prerequisite;
 use headroom_model::base::words::list;
+use headroom_text::report::proposal::status_line;
 use headroom_text::report::what_if::instructions::{after_moves, first_step};
 use headroom_text::report::what_if::maintenance_mode::{evacuates_vsan, removal, start_command};
 use headroom_text::report::what_if::reboot_warning;
@@ -15,6 +16,7 @@ pub(super) fn runbook(result: &WhatIf) -> Runbook {
     let automatic_count =
         result.steps.as_ref().map_or(0, |steps| steps.single_and_automatic().1.len());
     let mut runbook = steps::runbook(result.checked(), purpose(result), automatic_count);
+    runbook.notes.extend(reboot_status(result));
     runbook.maintenance_command = start_command(result);
     runbook.rebooted = result
         .rebooted()
@@ -40,6 +42,13 @@ pub(super) fn runbook(result: &WhatIf) -> Runbook {
         runbook.tasks.push(Task::Drain(host.clone(), departure));
     }
     runbook
+}
+
+/// The status while the drained hosts reboot, if that is worse than after the drain.
+fn reboot_status(result: &WhatIf) -> Option<String> {
+    let after = result.checked().after().status;
+    let summary = result.during_reboot.as_ref().filter(|summary| summary.status < after)?;
+    Some(status_line("while a drained host reboots", summary))
 }
 
 fn emptied_hosts(result: &WhatIf) -> String {

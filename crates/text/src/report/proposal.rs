@@ -182,8 +182,8 @@ pub fn status_lines(before: &Summary, after: &Summary) -> [String; 2] {
     [status_line("before", before), status_line("after", after)]
 }
 
-/// The tolerated failures are not counted here, so a cluster that recovers gets only its caveats.
-fn status_line(when: &str, summary: &Summary) -> String {
+/// One such line. The tolerated failures are not counted here, so a cluster that recovers gets only its caveats.
+pub fn status_line(when: &str, summary: &Summary) -> String {
     let reason = summary.success().map_or_else(|| summary.headline.clone(), Success::caveats);
     format!("Status {when}: {}. {reason}", summary.label).trim_end().to_owned()
 }

@@ -177,8 +177,16 @@ pub fn what_if(result: &WhatIf) -> TextSection {
     TextSection { headline: headline(result), blocks }
 }
 
-/// Why the drained hosts must keep running, if they must. `hosts` names them.
+/// Why the drained hosts must keep running, or else those that were already in maintenance. `hosts`
+/// names the drained ones.
 pub fn reboot_warning(result: &WhatIf, hosts: &str) -> Option<String> {
+    if let Some((others, check)) = &result.needed_in_maintenance {
+        let others = list(others.iter().map(|host| excerpt(host).to_string()), 4);
+        return Some(format!(
+            "Keep {others} running while you reboot {hosts}. If you do not: {}",
+            check.finding
+        ));
+    }
     let check = result.reboot_obstacle.as_ref()?;
     Some(format!("Do not reboot or power off {hosts}. If you do: {}", check.finding))
 }
