@@ -355,6 +355,8 @@ impl MergeState {
         }
         self.record_edits(plan, now);
         let mut local = document::to_value(plan);
+        // The format version follows from the content, so it cannot be in conflict.
+        local["version"] = remote.get("version")?.clone();
         identify_rows(&mut local, &self.baseline.timestamps.row_ids());
         identify_rows(&mut remote, &remote_timestamps.row_ids());
         let mut merger =

@@ -339,3 +339,15 @@ fn a_row_that_one_tab_renames_takes_the_other_tabs_edit() {
         assert_eq!((&*merged.plan, merged.conflict), (&expected, None));
     }
 }
+
+#[test]
+fn an_idle_tab_has_no_conflict_if_an_edit_needs_a_newer_format() {
+    let before = initial_plan();
+    let after = Plan { edited_vms: vec!["a".to_owned()], ..before.clone() };
+    let [old, new] = [&before, &after].map(document::encode_compact);
+    assert_ne!(document::to_value(&before)["version"], document::to_value(&after)["version"]);
+    let mut writer = MergeState::from_plan("writer", None);
+    let mut idle = MergeState::new("idle", &old, Some(&writer.record_edits(&before, 1)));
+    let merged = idle.merge(&before, &new, &writer.record_edits(&after, 2), 3).unwrap();
+    assert_eq!((merged.conflict, merged.equals_remote, &*merged.plan), (None, true, &after));
+}
