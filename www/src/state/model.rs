@@ -381,9 +381,15 @@ impl Model {
                     // After an edit, Redo no longer switches to the plan that Undo left.
                     self.document.next = None;
                     self.document.proposal.clear_redo();
-                    if edit.typed_field().is_some()
-                        && let Some(notice) = Notice::converted(&before, self.plan())
-                    {
+                    let notice = match edit {
+                        Edit::Paste(paste) => {
+                            Notice::replaced_rows(paste.replaced_names(&before, self.plan()))
+                        }
+                        _ => {
+                            edit.typed_field().and_then(|_| Notice::converted(&before, self.plan()))
+                        }
+                    };
+                    if let Some(notice) = notice {
                         self.notify(notice);
                     }
                 }

@@ -1,5 +1,6 @@
 //! Notifications that confirm an action or report its failure. They never contain findings.
 
+use headroom_model::base::words::list;
 use headroom_model::edit::conversion;
 use headroom_model::model::Plan;
 
@@ -64,6 +65,13 @@ impl Notice {
             conversion::warnings(before, plan).into_iter().map(|problem| problem.cause);
         let first = Notice::note(causes.next()?);
         Some(Notice { details: causes.collect(), button: Some(NoticeButton::Undo), ..first })
+    }
+
+    /// Names the hosts or VMs that pasted rows have replaced, if any.
+    pub fn replaced_rows(names: Vec<String>) -> Option<Notice> {
+        let text = (!names.is_empty()).then(|| list(names, 4))?;
+        let notice = Notice::note(format!("The pasted rows replaced {text}."));
+        Some(notice.with_button(NoticeButton::Undo))
     }
 
     /// Reports input that could not be opened.

@@ -130,16 +130,28 @@ impl Paste {
         Ok(())
     }
 
+    /// The names in `before` that whole pasted rows have overwritten, so that `after` lacks them.
+    pub fn replaced_names(&self, before: &Plan, after: &Plan) -> Vec<String> {
+        let has_whole_rows = self.column == 0 && self.cells.iter().any(|line| line.len() > 1);
+        let rows = self.rows.iter().take(if has_whole_rows { self.cells.len() } else { 0 });
+        let replaced = rows.filter(|row| self.name(before, **row) != self.name(after, **row));
+        replaced.map(|row| self.name(before, *row).to_owned()).collect()
+    }
+
+    fn name<'a>(&self, plan: &'a Plan, row: usize) -> &'a str {
+        match self.table {
+            TableKind::Hosts => &plan.hosts[row].name,
+            TableKind::Vms => &plan.vms[row].name,
+        }
+    }
+
     /// For each line with a name and further cells, the row that already has this name. Writing it into
     /// another row would rename that one, and so move its VMs.
     fn named_rows(&self, plan: &Plan, lines: &[Vec<String>]) -> Vec<Option<usize>> {
-        let name = |row: usize| match self.table {
-            TableKind::Hosts => plan.hosts[row].name.as_str(),
-            TableKind::Vms => plan.vms[row].name.as_str(),
-        };
         let rows =
             (0..self.table.len(plan)).filter(|row| !self.is_filtered || self.rows.contains(row));
-        let mut by_name: Lookup<&str, usize> = rows.map(|row| (name(row), row)).collect();
+        let mut by_name: Lookup<&str, usize> =
+            rows.map(|row| (self.name(plan, row), row)).collect();
         let whole_rows =
             lines.iter().map(|line| line.first().filter(|_| self.column == 0 && line.len() > 1));
         whole_rows.map(|name| by_name.swap_remove(name?.trim())).collect()
@@ -205,6 +217,20 @@ mod tests {
 
     fn sizes(plan: Result<Plan, String>) -> Vec<f64> {
         plan.expect("a plan").vms.iter().map(|vm| vm.memory.assigned().gib()).collect()
+    }
+
+    #[test]
+    fn only_whole_rows_with_new_names_replace_others() {
+        let replaced = |text: &str| {
+            let (table, rows) = (TableKind::Vms, vec![0, 1, 2, 3]);
+            let after = paste(table, &rows, 0, text).expect("a plan");
+            let cells = parse_cells(text).expect("a range");
+            Paste { table, rows, is_filtered: false, column: 0, cells }
+                .replaced_names(&cluster(), &after)
+        };
+        assert_eq!(replaced("p\t1\t4\t2\nq\t1\t4\t2"), ["w", "x"]);
+        assert!(replaced("p\t1\t4\t2\nx\t1\t4\t2").is_empty());
+        assert!(replaced("p\nq").is_empty());
     }
 
     #[test]

@@ -103,18 +103,7 @@ impl ResultContext {
 
     /// The commands for the user's placement. They are the same wherever it was started.
     fn own_buttons(&self, changed: &Shared<Plan>) -> Html {
-        let change = self.change_to(changed);
-        let notice = Notice::note(
-            "Saved as today's placement. Headroom now assumes that the VMs run there.",
-        );
-        let record = Action::derive(move |model| {
-            let is_current = change.before == *model.plan();
-            let confirmation = Action::Notify(notice.clone().with_button(NoticeButton::Undo));
-            [Action::Record(change.clone())]
-                .into_iter()
-                .chain(is_current.then_some(confirmation))
-                .collect()
-        });
+        let record = record_placement(self.change_to(changed));
         let plans = [self.plan.0.clone(), changed.0.clone()];
         let source = ScriptSource::Change(ScriptKind::Moves, plans.clone().map(Shared));
         html! {
@@ -137,7 +126,7 @@ impl ResultContext {
         let (label, action) = if self.is_known {
             ("Preview this change", Action::Preview(change))
         } else {
-            ("Use this placement", Action::Record(change))
+            ("Use this placement", record_placement(change))
         };
         html! { <button type="button" class="primary" onclick={sends(&self.dispatch, action)}>{ label }</button> }
     }
@@ -166,4 +155,16 @@ impl ResultContext {
             </div>
         }
     }
+}
+
+/// Saves a placement in the plan, and confirms that.
+fn record_placement(change: ProposedChange) -> Action {
+    let notice =
+        Notice::note("Saved as today's placement. Headroom now assumes that the VMs run there.");
+    Action::derive(move |model| {
+        let is_current = change.before == *model.plan();
+        let confirmation = Action::Notify(notice.clone().with_button(NoticeButton::Undo));
+        let record = Action::Record(change.clone());
+        [record].into_iter().chain(is_current.then_some(confirmation)).collect()
+    })
 }
