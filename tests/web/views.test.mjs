@@ -196,11 +196,10 @@ test('after 2,000 random actions, the verdict is that of the saved plan in anoth
   // An address cannot stand in for the file. One without an ID opens the plan that was saved last.
   // An export that the actions started may still arrive.
   const isPlanFile = (file) => file.suggestedFilename().endsWith('.json');
-  // The menu opens first, so that the download's timeout cannot hide a blocked click.
   await page.locator('.menu > summary').click();
   const save = page.locator('.menu').getByRole('button', { name: 'Save as a file', exact: true });
-  await save.click({ trial: true });
-  const [download] = await Promise.all([page.waitForEvent('download', isPlanFile), save.click()]);
+  // The download may take longer than the click, so that its timeout cannot hide a blocked click.
+  const [download] = await Promise.all([page.waitForEvent('download', { predicate: isPlanFile, timeout: 60_000 }), save.click()]);
   const fresh = (await openPage(await launchBrowser(t), served, { hash: '' })).page;
   await fresh.locator('.menu input[type=file]').setInputFiles(await download.path());
   await viewOf(fresh, 'overview').waitFor();

@@ -102,9 +102,8 @@ pub(crate) fn unknown_format_error(description: &str) -> Problem {
     refusal(
         code::UNKNOWN_KIND,
         format!("This looks like {description}."),
-        "Open a Headroom plan file or link, a Ganeti text file, or a CSV file with a header \
-         such as “VM, vCPUs, Memory (GiB), Host”. From a spreadsheet, copy the cells or save \
-         them as CSV.",
+        "Open a plan file or link, an RVTools export, the output of a collection script, or a \
+         workbook or CSV file with a header such as “VM, vCPUs, Memory (GiB), Host”.",
     )
 }
 
