@@ -11,7 +11,7 @@ use std::cmp::Reverse;
 use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::base::problem::Problem;
-use headroom_model::model::Plan;
+use headroom_model::model::{Plan, Scheduler};
 use headroom_model::settings::Effort;
 use headroom_solver::packing::budget;
 
@@ -121,16 +121,23 @@ fn by_free_steps(
         }
         None => {
             let action = with_room(baseline, best, unapplied);
-            (with_less_work(baseline, &action, unapplied).unwrap_or(action), None)
+            // A fix that already changes the mode has the moves for that mode.
+            let mode = restart::weighing_mode(&best.then.assessment);
+            let easier = mode.and_then(|mode| with_less_work(baseline, &action, mode, unapplied));
+            (easier.unwrap_or(action), None)
         }
     };
     Recovery { action: Some(action), by_moves, ..Recovery::default() }
 }
 
-/// A fix that starts with a scheduler that weighs memory, if that saves at least half of the moves
+/// A fix that starts with this scheduler mode, if that saves at least half of the moves
 /// and restart preferences of `fix`, and has as good a result.
-fn with_less_work(baseline: Baseline, fix: &Action, unapplied: &UnappliedFixes) -> Option<Action> {
-    let mode = restart::weighing_mode(baseline.assessment)?;
+fn with_less_work(
+    baseline: Baseline,
+    fix: &Action,
+    mode: Scheduler,
+    unapplied: &UnappliedFixes,
+) -> Option<Action> {
     (fix.changed_vms() > FEW_MOVES).then_some(())?;
     let start = unapplied.check(restart::set_mode(baseline, mode))?;
     let (switched, shared) = (start.baseline(baseline.effort), SharedSearches::default());
