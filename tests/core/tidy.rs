@@ -91,6 +91,17 @@ fn every_crate_is_checked() {
 }
 
 #[test]
+fn crates_without_a_test_target_have_no_unit_tests() {
+    for (manifest, text) in files(&["crates"], &["Cargo.toml"]) {
+        if text.lines().any(|line| line == "test = false") {
+            let sources = files(&[&manifest.replace("Cargo.toml", "src")], &[".rs"]);
+            let violations = lines_where(&sources, |line| line.contains("#[test]"));
+            expect_none("`cargo test` would not run this test", &violations);
+        }
+    }
+}
+
+#[test]
 fn every_file_starts_with_a_module_doc() {
     let violations: Vec<String> = files(&[&CORE[..], &PROGRAMS].concat(), &[".rs"])
         .into_iter()

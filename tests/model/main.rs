@@ -7,4 +7,5 @@ mod missing_hosts;
 mod model;
 mod reserves;
 mod settings;
+mod sizing_option;
 mod units;

@@ -3,8 +3,9 @@
 use headroom_model::base::form_text::{MemoryOwner, ambiguous_memory_warning};
 use headroom_model::model::{fresh_name, member_name};
 use headroom_model::units::{
-    BitRate, ByteRate, CpuRatio, Megahertz, Memory, Percent, parse_bit_rate, parse_byte_rate,
-    parse_count, parse_cpu_ratio, parse_links, parse_megahertz, parse_memory, parse_percent,
+    BitRate, ByteRate, CpuRatio, Megahertz, Memory, Money, Percent, parse_bit_rate,
+    parse_byte_rate, parse_count, parse_cpu_ratio, parse_links, parse_megahertz, parse_memory,
+    parse_percent,
 };
 use proptest::prelude::*;
 
@@ -139,5 +140,20 @@ fn links_are_read_with_or_without_a_count_and_a_unit() {
     }
     for text in ["0x10G", "2x", "x10", "1000"] {
         assert!(parse_links(text).is_err(), "{text}");
+    }
+}
+
+#[test]
+fn prices_are_read_as_people_type_them() {
+    for text in
+        ["16500", "16,500", "16.500", "16,500.00", "16.500,00 €", "$16,500", "CHF 16'500", "16 500"]
+    {
+        assert_eq!(Money::parse(text), Ok(Money::new(16_500)), "{text}");
+    }
+    for text in ["29.50", "29,50", "29.5", "£29.50"] {
+        assert_eq!(Money::parse(text).map(|price| price.to_string()), Ok("29.50".into()), "{text}");
+    }
+    for text in ["", "free", "-5", "16k", "1e9", "99999999999"] {
+        assert!(Money::parse(text).is_err(), "{text}");
     }
 }

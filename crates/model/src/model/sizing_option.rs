@@ -245,23 +245,3 @@ impl<'de> Deserialize<'de> for SizingOption {
         String::deserialize(deserializer).map(|text| SizingOption::parse(&text))
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::{KEYS, SizingOption};
-
-    #[test]
-    fn every_input_keeps_its_key_and_its_text() {
-        let text = KEYS.map(|(_, key)| format!("{key}=1%3B")).join(";");
-        assert_eq!(SizingOption::parse(&text).to_string(), text);
-        let prices = "coreprice-proxmox-ve=;coreprice-proxmox-ve-8=x;coreprice-today=3";
-        assert_eq!(SizingOption::parse(prices).to_string(), prices);
-    }
-
-    #[test]
-    fn unknown_and_repeated_keys_are_ignored() {
-        let option =
-            SizingOption::parse("years=3;color=red;coreprice-abacus=1;vms;memory=1;years=4");
-        assert_eq!(option.to_string(), "memory=1;years=3");
-    }
-}

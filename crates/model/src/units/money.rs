@@ -87,34 +87,3 @@ impl fmt::Display for Money {
         }
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::Money;
-
-    #[test]
-    fn prices_are_read_as_people_type_them() {
-        for text in [
-            "16500",
-            "16,500",
-            "16.500",
-            "16,500.00",
-            "16.500,00 €",
-            "$16,500",
-            "CHF 16'500",
-            "16 500",
-        ] {
-            assert_eq!(Money::parse(text), Ok(Money::new(16_500)), "{text}");
-        }
-        for text in ["29.50", "29,50", "29.5", "£29.50"] {
-            assert_eq!(
-                Money::parse(text).map(|price| price.to_string()),
-                Ok("29.50".into()),
-                "{text}"
-            );
-        }
-        for text in ["", "free", "-5", "16k", "1e9", "99999999999"] {
-            assert!(Money::parse(text).is_err(), "{text}");
-        }
-    }
-}
