@@ -100,13 +100,17 @@ for (const name of BROWSERS) {
       await again.exit();
 
       const fresh = await start(t, name, other, address);
-      const restore = () => fresh.call('openFiles', [['all-plans.headroom.json', backup]]);
-      await restore();
+      // The app does not look busy while the browser reads the file.
+      const restore = async (notice) => {
+        await fresh.call('openFiles', [['all-plans.headroom.json', backup]]);
+        await fresh.page.waitForFunction((text) => document.querySelector('.toasts').textContent.includes(text), {}, notice);
+      };
       if (address.startsWith('file:')) {
+        await restore('Save in this browser');
         assert.deepEqual((await fresh.call('state')).plans, {});
         await fresh.allowSaving();
-        await restore();
       }
+      await restore('Added');
       assert.match(await fresh.page.$eval('.toasts', (toasts) => toasts.textContent), /Added 2 plans, 1 fleet and 2 earlier versions/);
       assert.deepEqual(await fresh.list(), list);
       const restored = await fresh.call('state');
