@@ -85,10 +85,10 @@ pub(super) fn for_fix(action: &Action, fix: &Fix) -> Option<String> {
     let text = match fix {
         Fix::RestoreHosts { .. } | Fix::Return(_) => return failback_warning(plan),
         Fix::AddMemoryTo { hosts, .. } if hosts.len() == 1 => {
-            "A VM must stop during the upgrade only if it fits on no other host."
+            "If a VM fits on no other host, it must stop during the upgrade."
         }
         Fix::AddMemory(_) | Fix::AddMemoryTo { .. } => {
-            "Upgrade the hosts one at a time. A VM must stop only if it fits on no other host."
+            "Upgrade the hosts one at a time. If a VM fits on no other host, it must stop meanwhile."
         }
         Fix::ReduceVcpus { .. } => FEWER_VCPUS,
         Fix::LeaveDown { .. } | Fix::LeaveBoundDown { .. } => "Leave HA on.",
