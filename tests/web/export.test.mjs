@@ -134,7 +134,7 @@ async function printed(page, report, prepare) {
 async function controlsOnPaper(page) {
   await page.emulateMedia({ media: 'print' });
   // The summaries of the readiness checklist are its requirements, so they are printed.
-  const controls = page.locator('button:not(.host, .losses button), summary:not(.checklist summary), input, select').filter({ visible: true });
+  const controls = page.locator('button:not(.host), summary:not(.checklist summary), input, select').filter({ visible: true });
   return controls.evaluateAll((found) => found.map((control) => control.outerHTML));
 }
 
