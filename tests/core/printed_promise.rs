@@ -6,6 +6,7 @@ use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::edit::typed::{Size, TypedCluster};
 use headroom_model::model::{HostGroup, Plan, Scheduler, VmGroup, member_name};
 use headroom_model::units::Memory;
+use headroom_solver::cluster::Dimension;
 use headroom_text::report::brief::{AdviceName, Brief};
 use test_support::oracle::{Random, sample};
 
@@ -13,6 +14,20 @@ const PLATFORMS: [&str; 6] =
     ["hyper-v-2022", "vsphere-8", "proxmox-ve", "kvm-pacemaker", "xcp-ng", "nutanix-ahv"];
 const CLUSTERS: u64 = 200;
 const FILLINGS: u64 = 4;
+const RARE_SEEDS: [u64; 6] = [
+    // Safe only with a scheduler setting, which the headline names instead of the spread.
+    2_707_957_533,
+    // The same, with a table of fixes.
+    573,
+    // The same, but only the second failure and the headroom need the spread.
+    729,
+    // The hosts' reserves change which one is the least full.
+    320_096_927,
+    // With the most VMs that fit, the search for capacity in a new spread runs out of steps.
+    601,
+    // Only the difference between Safe and Tight needs the spread.
+    647,
+];
 
 fn pick<T: Copy>(random: &mut Random, values: &[T]) -> T {
     values[random.below(values.len() as u64) as usize]
@@ -81,6 +96,13 @@ fn real_cluster(plan: &Plan, words: &str, random: &mut Random) -> Plan {
     for HostGroup { name, count, memory, .. } in &plan.hosts {
         hosts.extend((0..*count).map(|member| (member_name(name, *count, member), memory.kib())));
     }
+    if words.contains("usable memory") {
+        let analysis = analyze(plan);
+        let cluster = &analysis.overview().unwrap().assessment().cluster;
+        for ((_, kib), host) in hosts.iter_mut().zip(&cluster.hosts) {
+            *kib = host.capacity[Dimension::Memory] as u64;
+        }
+    }
     let mut vms = renamed(plan, random);
     vms.sort_by_key(|vm| std::cmp::Reverse((vm.memory.assigned(), vm.vcpus)));
     if words.contains("the VMs that HA protects first") {
@@ -131,8 +153,7 @@ fn broken_promises(promised: (SummaryStatus, u32, u32), real: &Plan) -> Vec<Stri
 #[test]
 fn the_answers_hold_for_every_cluster_that_fits_the_words() {
     let (mut faults, mut by_memory, mut runs) = (Vec::new(), Vec::new(), [0, 0]);
-    // The last seed is Safe only with a scheduler setting, which the headline names instead of the spread.
-    for seed in sample(CLUSTERS).into_iter().chain([2_707_957_533]) {
+    for seed in sample(CLUSTERS).into_iter().chain(RARE_SEEDS) {
         let (plan, random) = (cluster(seed), &mut Random::new(seed + 1_000));
         let analysis = analyze(&plan);
         let now = analysis.overview().unwrap();

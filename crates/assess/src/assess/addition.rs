@@ -232,13 +232,26 @@ impl<'a> Addition<'a> {
     }
 
     /// The limit that this many VMs exceed if they are typed in, which gives a new spread. A test that
-    /// runs out of steps is none.
+    /// runs out of steps is one only if it is a search for capacity, which fewer VMs make easier.
     pub(super) fn limit_when_typed(&mut self, count: u32) -> Option<HeadroomLimit> {
         if self.before.basis != Basis::Planned || count == 0 {
             return None;
         }
         let after = self.after_spreading(count)?;
-        self.exceeded_limit(&after).filter(|limit| !matches!(limit, HeadroomLimit::OverBudget(_)))
+        self.exceeded_limit(&after).filter(|limit| match limit {
+            HeadroomLimit::OverBudget(check) => {
+                check.kind == CheckKind::Capacity && self.tests_all_failures()
+            }
+            _ => true,
+        })
+    }
+
+    /// Whether the plan recovers, and the capacity check has the steps for each of its failures.
+    fn tests_all_failures(&self) -> bool {
+        let before = self.before;
+        let (_, level) = before.capacity_in(&before.levels);
+        before.summary().status.recovers()
+            && level.is_some_and(|level| level.sets <= self.effort.sets)
     }
 
     /// Where the first VM can be added.
@@ -258,15 +271,10 @@ impl<'a> Addition<'a> {
         let HeadroomLimit::OverBudget(check) = limit else {
             return OneMore::Nowhere;
         };
-        // With every failure tested, an undecided capacity means that no arrangement was found.
-        let tests_all_failures = before.summary().status.recovers()
-            && before
-                .capacity_in(&before.levels)
-                .1
-                .is_some_and(|level| level.sets <= self.effort.sets);
         let is_refuted =
             before.best_case.headroom.base_fits && before.best_case.headroom.at_most == 0;
-        if is_refuted || check.kind == CheckKind::Capacity && tests_all_failures {
+        // With every failure tested, an undecided capacity means that no arrangement was found.
+        if is_refuted || check.kind == CheckKind::Capacity && self.tests_all_failures() {
             OneMore::Nowhere
         } else {
             OneMore::Unknown

@@ -145,7 +145,8 @@ impl PlacementBrief {
             is_in_choices: overview.has_choices()
                 && moving_fix.is_none()
                 && fix.is_some()
-                && alternative.is_none(),
+                && alternative.is_none()
+                && passing.assessment().spread().is_none(),
         }
     }
 

@@ -1,6 +1,7 @@
 //! States how the VMs of a plan without hosts are spread, so that the answers hold for every such spread.
 
 use headroom_analysis::analysis::overview::Overview;
+use headroom_assess::assess::checks::SummaryStatus;
 use headroom_assess::assess::freedom::PlacementFreedom;
 use headroom_assess::scheduler::Spread;
 use headroom_solver::cluster::Dimension;
@@ -24,9 +25,9 @@ pub(super) fn spread_method(overview: Overview) -> String {
     let ties = match (has_equal_hosts, is_uniform) {
         (true, true) => None,
         (true, false) => Some("Among equally full hosts, it picks the first by name."),
-        (false, _) => {
-            Some("Among equally full hosts, it picks the largest, and then the first by name.")
-        }
+        (false, _) => Some(
+            "It compares the used share of each host's usable memory. Among equally full hosts, it picks the largest, and then the first by name.",
+        ),
     };
     let rule =
         rule.or(ties.map(|_| "To spread the VMs, Headroom puts each one on the least full host."));
@@ -37,9 +38,18 @@ pub(super) fn spread_method(overview: Overview) -> String {
 pub(super) fn headroom_basis(overview: Overview) -> Option<String> {
     let (passing, spread) = passing_spread(overview)?;
     (passing.placement_freedom()? == &PlacementFreedom::Any).then_some(())?;
-    let is_stated = passing.summary().short_headline.is_some();
-    (is_stated || passing.headroom()?.vms > 0).then_some(())?;
-    let basis = (!is_stated).then(|| format!("The headroom assumes that {}.", spread.clause()));
+    let count_needs_spread = passing.summary().short_headline.is_some();
+    // A Safe cluster has space for one VM on some host, even if its headroom is zero.
+    (count_needs_spread || passing.headroom()?.vms > 0 || passing.status() == SummaryStatus::Safe)
+        .then_some(())?;
+    let basis = match (count_needs_spread, overview.second_plan()) {
+        (false, _) => Some(format!("The headroom assumes that {}.", spread.clause())),
+        // The headline names the fix instead of the spread.
+        (true, Some(_)) => {
+            Some(format!("The figures after the fix assume that {}.", spread.clause()))
+        }
+        (true, None) => None,
+    };
     let sentences = Vec::from_iter(basis.into_iter().chain(protection_caution(passing)));
     (!sentences.is_empty()).then(|| sentences.join(" "))
 }
