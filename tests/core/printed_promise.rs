@@ -249,6 +249,16 @@ fn the_scheduler_setting_is_offered_only_if_another_even_spread_can_fail() {
 }
 
 #[test]
+fn a_free_placement_that_needs_a_scheduler_setting_names_the_fix() {
+    let plan = typed("kvm-pacemaker", &[(5, 128)], &[(25, 8, 2), (5, 12, 4), (2, 32, 8)]);
+    let analysis = analyze(&plan);
+    let brief = Brief::new(analysis.overview().unwrap(), AdviceName::Option);
+    let text = brief.placement_text().unwrap();
+    assert!(text.starts_with("Instead of this fix"), "{text}");
+    assert!(text.contains("After the fix, the VMs can run on any host"), "{text}");
+}
+
+#[test]
 fn names_do_not_decide_where_vms_outside_ha_run() {
     let mut plan = typed("vsphere-8", &[(2, 128)], &[(2, 32, 8), (2, 32, 8), (2, 8, 2)]);
     plan.vms[1].highly_available = false;

@@ -31,7 +31,7 @@ pub fn freedom_sentences(overview: Overview) -> Option<String> {
         }
         PlacementFreedom::Tested => return None,
     };
-    Some(match second_plan_label(overview).filter(|_| overview.leading_plan().is_none()) {
+    Some(match second_plan_label(overview).filter(|_| overview.placed_plan().is_none()) {
         Some(label) => format!("{label}, {text}"),
         None => capitalized(&text),
     })
