@@ -98,7 +98,7 @@ pub fn run(options: &Options) -> TaskResult {
     if !suites.is_empty() {
         println!("\n== Solver ==");
         let mut cargo = cargo();
-        cargo.args(["run", "--quiet", "--profile", "bench", "--package", "headroom-bench", "--"]);
+        cargo.args(["run", "--quiet", "--release", "--package", "headroom-bench", "--"]);
         process::run(cargo.args(suites).args(options.full.then_some("--full")))?;
     }
     Ok(())

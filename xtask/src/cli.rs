@@ -6,17 +6,17 @@ use crate::dist;
 use crate::failure::TaskResult;
 use crate::process;
 
-/// The command that builds the CLI with the site in `dist/`.
-pub fn build_command() -> Command {
+/// The command that builds the CLI with the site in `dist/`, in a profile of `Cargo.toml`.
+pub fn build_command(profile: &str) -> Command {
     let mut build = process::cargo();
-    build.args(["build", "--release", "--package", "headroom-cli", "--features", "page"]);
+    build.args(["build", "--profile", profile, "--package", "headroom-cli", "--features", "page"]);
     build
 }
 
 /// Builds the web app, and then the CLI that embeds it.
 pub fn run() -> TaskResult {
     dist::run()?;
-    process::run(&mut build_command())?;
+    process::run(&mut build_command("release"))?;
     println!("\nBuilt target/release/headroom. Run “headroom serve” to open the web app.");
     Ok(())
 }

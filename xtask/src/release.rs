@@ -16,6 +16,8 @@ use crate::{archive, bindings, cli, dist, npm, single_file, tools};
 
 /// The Git tag of this version.
 const TAG: &str = concat!("v", env!("CARGO_PKG_VERSION"));
+/// The Cargo profile of the released CLI.
+const PROFILE: &str = "release-lto";
 const CHECKSUMS: &str = "SHA256SUMS";
 const LICENSES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
 
@@ -72,7 +74,7 @@ impl Target {
     fn write_archive(&self) -> TaskResult {
         let is_windows = self.triple.contains("-windows-");
         let program = if is_windows { "headroom.exe" } else { "headroom" };
-        let built = bindings::target_folder().join(&self.triple).join("release").join(program);
+        let built = bindings::target_folder().join(&self.triple).join(PROFILE).join(program);
         let mut files = licenses()?;
         files.insert(program.to_owned(), read(&built)?);
         let stem = format!("headroom-{TAG}-{}", self.name);
@@ -108,7 +110,7 @@ pub fn run(options: &Options) -> TaskResult {
 
 /// Builds and packs the CLI for each target, with the site in `dist/`.
 pub fn write_programs(targets: &[Target]) -> TaskResult {
-    let mut build = cli::build_command();
+    let mut build = cli::build_command(PROFILE);
     for target in targets {
         target.require_tools()?;
         build.args(["--target", &target.triple]);
