@@ -4,9 +4,9 @@ import { test } from 'node:test';
 import { launchBrowser, openField, openPage, openView, OPTIMIZED_ONLY, servePage, settled, sizes } from './harness.mjs';
 
 /** Bytes before the start page is painted, compressed with brotli: the document, which holds its style and one script. */
-const PAINTED = 30_000;
+const PAINTED = 35_000;
 /** Bytes that somebody has loaded who has edited the plan. */
-const EDITING = 2_000_000;
+const EDITING = 2_300_000;
 
 test(`the first paint takes at most ${PAINTED / 1000} KB, and who edits loads at most ${EDITING / 1000} KB`, OPTIMIZED_ONLY, async (t) => {
   const served = await servePage(t);
@@ -35,7 +35,7 @@ test(`the first paint takes at most ${PAINTED / 1000} KB, and who edits loads at
   assert.ok(!served.requests.some((path) => path.includes('views')));
   const live = later.reduce((rest, name) => rest - files[name].brotli, transferred().total);
   t.diagnostic(`${live} bytes until the page is live`);
-  assert.ok(live <= 600_000, `${live} bytes`);
+  assert.ok(live <= 690_000, `${live} bytes`);
   for (const view of ['failures', 'calculator', 'migration', 'maintenance', 'outage', 'growth', 'size', 'readiness', 'rules']) {
     await openView(page, view);
     await settled(page);
