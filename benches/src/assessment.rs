@@ -1,22 +1,26 @@
-//! Times complete assessments of heterogeneous plans.
+//! Times assessments of heterogeneous plans.
 
+use headroom_assess::assess::{CapacityLevels, assess};
 use headroom_model::settings::Effort;
 
 use crate::clusters::Demanding;
 use crate::measure::{milliseconds, timed};
-use crate::operations::assess_fully;
 use crate::table::Table;
 
 /// Prints a row for each demanding plan.
 pub fn run() {
     let table = Table::new(
-        "Demanding plans: the whole assessment with thorough effort",
+        "Demanding plans: the assessment and the tolerated failures, with thorough effort",
         &[("plan", 14), ("hosts", 7), ("VMs", 8), ("survives", 10), ("ms", 10)],
     );
     for demanding in Demanding::ALL {
         let plan = demanding.plan();
-        let (results, time) = timed(|| assess_fully(&plan, Effort::THOROUGH));
-        let tolerated = results.and_then(|(assessment, levels, _)| {
+        let (results, time) = timed(|| {
+            let assessment = assess(&plan, Effort::THOROUGH).ok()?;
+            let levels = CapacityLevels::search(&plan, &assessment, Effort::THOROUGH);
+            Some((assessment, levels))
+        });
+        let tolerated = results.and_then(|(assessment, levels)| {
             assessment.capacity_only().with_levels(&levels).tolerated()
         });
         table.row(&[

@@ -1,24 +1,20 @@
-//! Measures Headroom on this machine: `headroom-bench [headroom] [demanding] [packing] [ganeti] [--full]`.
+//! Measures Headroom on this machine. Without arguments, it times the demanding plans.
 //!
 //! `headroom-bench --document 64x8000-alike` prints the plan of a benchmark cluster. `cargo xtask
 //! validate-migration` runs `headroom-bench hypervisor`.
 
 mod assessment;
 mod clusters;
-mod ganeti;
-mod headroom_bounds;
 #[cfg(unix)]
 mod hypervisor;
 mod measure;
-mod operations;
-mod packing;
 mod random;
 mod table;
 mod verdict;
 
 use std::process::ExitCode;
 
-use clap::{Parser, ValueEnum};
+use clap::Parser;
 use headroom_document::document;
 
 use crate::clusters::plan_by_name;
@@ -30,24 +26,11 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 #[derive(Parser)]
 #[command(args_conflicts_with_subcommands = true)]
 struct Arguments {
-    /// The suites to run. Default: all
-    parts: Vec<Suite>,
-    /// Also run the slow cases, which takes hours
-    #[arg(long)]
-    full: bool,
     /// Print the plan of a benchmark cluster, such as `64x8000-alike`, and measure nothing
     #[arg(long, value_name = "CLUSTER", exclusive = true)]
     document: Option<String>,
     #[command(subcommand)]
     order: Option<Command>,
-}
-
-#[derive(Clone, Copy, PartialEq, ValueEnum)]
-enum Suite {
-    Headroom,
-    Demanding,
-    Packing,
-    Ganeti,
 }
 
 /// Subcommands for the other programs of this repository.
@@ -92,23 +75,7 @@ fn run(arguments: &Arguments) -> Result<(), String> {
         Some(Command::Hypervisor { links, disks, write }) => {
             hypervisor::run(*links, *disks, write.as_deref())?
         }
-        None => {
-            let is_selected =
-                |suite: &&Suite| arguments.parts.is_empty() || arguments.parts.contains(suite);
-            for suite in Suite::value_variants().iter().filter(is_selected) {
-                measure(*suite, arguments.full);
-            }
-        }
+        None => assessment::run(),
     }
     Ok(())
-}
-
-/// Runs one suite and prints its tables. `full` adds the slow cases.
-fn measure(suite: Suite, full: bool) {
-    match suite {
-        Suite::Headroom => headroom_bounds::run(),
-        Suite::Demanding => assessment::run(),
-        Suite::Packing => packing::run(full),
-        Suite::Ganeti => ganeti::run(full),
-    }
 }

@@ -23,20 +23,6 @@ impl Random {
         (self.0 >> 11) % end.max(1)
     }
 
-    /// A number from `low` to `high`, both included.
-    pub fn between(&mut self, low: i64, high: i64) -> i64 {
-        low + self.below((high - low + 1).max(1) as u64) as i64
-    }
-
-    /// Samples a normal distribution with the Box-Muller transform.
-    pub fn normal(&mut self, mean: f64, deviation: f64) -> f64 {
-        const STEPS: u64 = 1 << 53;
-        // Never zero, whose logarithm is infinite.
-        let radius = (self.below(STEPS) + 1) as f64 / STEPS as f64;
-        let angle = self.below(STEPS) as f64 / STEPS as f64 * core::f64::consts::TAU;
-        mean + deviation * libm::sqrt(-2.0 * libm::log(radius)) * libm::cos(angle)
-    }
-
     /// Picks an index with a probability proportional to its weight, or the last index if all
     /// weights are zero.
     pub fn weighted(&mut self, weights: impl Iterator<Item = u64> + Clone) -> usize {
@@ -61,21 +47,11 @@ mod tests {
     fn sequence_is_deterministic_and_in_range() {
         let numbers = |seed| {
             let mut random = Random::new(seed);
-            (0..1_000).map(|_| random.between(-3, 12)).collect::<Vec<_>>()
+            (0..1_000).map(|_| random.below(16)).collect::<Vec<_>>()
         };
         assert_eq!(numbers(1), numbers(1));
         assert_ne!(numbers(1), numbers(2));
         let samples = numbers(1);
-        assert_eq!((samples.iter().min(), samples.iter().max()), (Some(&-3), Some(&12)));
-    }
-
-    #[test]
-    fn normal_samples_have_the_requested_mean_and_deviation() {
-        let mut random = Random::new(7);
-        let samples: Vec<f64> = (0..20_000).map(|_| random.normal(30.0, 15.0)).collect();
-        let mean = samples.iter().sum::<f64>() / 20_000.0;
-        let variance = samples.iter().map(|x| (x - mean) * (x - mean)).sum::<f64>() / 20_000.0;
-        assert!((mean - 30.0).abs() < 0.5, "{mean}");
-        assert!((variance.sqrt() - 15.0).abs() < 0.5, "{variance}");
+        assert_eq!((samples.iter().min(), samples.iter().max()), (Some(&0), Some(&15)));
     }
 }

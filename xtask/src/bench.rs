@@ -18,23 +18,9 @@ pub enum Suite {
     Hcheck,
     /// The web app on a slow phone, and while editing a large plan
     Page,
-    /// The gap between the bounds on additional VMs
-    Headroom,
     /// The time of very large plans with little symmetry
     Demanding,
-    /// The hosts used on instances from the vector packing literature
-    Packing,
-    /// The counts of Ganeti's hspace and hcheck
-    Ganeti,
 }
-
-/// The suites of the `headroom-bench` binary, with their argument names.
-const SOLVER_SUITES: [(Suite, &str); 4] = [
-    (Suite::Headroom, "headroom"),
-    (Suite::Demanding, "demanding"),
-    (Suite::Packing, "packing"),
-    (Suite::Ganeti, "ganeti"),
-];
 
 /// A way to use Headroom.
 #[derive(Debug, Clone, Copy, PartialEq, clap::ValueEnum)]
@@ -49,7 +35,7 @@ pub enum Interface {
 pub struct Options {
     /// The suites to run. Default: all
     pub parts: Vec<Suite>,
-    /// Run every case, which takes hours
+    /// Time the features in every case, which takes hours
     #[arg(long)]
     pub full: bool,
     /// Time the features only in this interface
@@ -93,13 +79,9 @@ pub fn run(options: &Options) -> TaskResult {
         println!("\n== Web app ==");
         run_browser_script("page-bench.mjs")?;
     }
-    let selected = SOLVER_SUITES.iter().filter(|(suite, _)| options.includes(*suite));
-    let suites: Vec<&str> = selected.map(|(_, name)| *name).collect();
-    if !suites.is_empty() {
+    if options.includes(Suite::Demanding) {
         println!("\n== Solver ==");
-        let mut cargo = cargo();
-        cargo.args(["run", "--quiet", "--release", "--package", "headroom-bench", "--"]);
-        process::run(cargo.args(suites).args(options.full.then_some("--full")))?;
+        process::run(cargo().args(["run", "--quiet", "--release", "--package", "headroom-bench"]))?;
     }
     Ok(())
 }
@@ -143,9 +125,9 @@ mod tests {
     #[test]
     fn runs_all_suites_unless_some_are_named() {
         let mut options = Options::default();
-        assert!(options.includes(Suite::Packing) && options.times(Interface::Web));
-        options.parts.push(Suite::Packing);
-        assert!(options.includes(Suite::Packing) && !options.times(Interface::Web));
+        assert!(options.includes(Suite::Demanding) && options.times(Interface::Web));
+        options.parts.push(Suite::Demanding);
+        assert!(options.includes(Suite::Demanding) && !options.times(Interface::Web));
     }
 
     #[test]

@@ -136,9 +136,9 @@ mod tests {
         let fast = test::Options { fast: true, ..test::Options::default() };
         check(&["test", "--fast"], Command::Test(fast));
         check(
-            &["bench", "packing", "--full"],
+            &["bench", "features", "--full"],
             Command::Bench(bench::Options {
-                parts: vec![bench::Suite::Packing],
+                parts: vec![bench::Suite::Features],
                 full: true,
                 ..Default::default()
             }),

@@ -2,11 +2,9 @@
 
 mod demanding;
 mod generated;
-mod published;
 
 pub use demanding::Demanding;
 pub use generated::{Hardware, cluster};
-pub use published::Published;
 
 use headroom_assess::assess::assess;
 use headroom_model::model::Plan;
@@ -48,17 +46,6 @@ const STANDARD: [Flavor; 15] = [
     flavor(48, 12, 2),
 ];
 
-/// VM sizes so large that few fit on a host.
-const LARGE: [Flavor; 7] = [
-    flavor(256, 32, 1),
-    flavor(192, 24, 1),
-    flavor(160, 20, 1),
-    flavor(128, 16, 1),
-    flavor(96, 12, 1),
-    flavor(64, 8, 1),
-    flavor(32, 4, 1),
-];
-
 /// Gives each VM the host that the solver chooses. An assessment may instead keep a host empty for
 /// the restart check, which would make the benchmarks easier.
 fn place_vms(plan: &mut Plan) {
@@ -78,12 +65,9 @@ fn place_vms(plan: &mut Plan) {
     }
 }
 
-/// Builds a cluster from its name, which is that of a [`Published`] or [`Demanding`] cluster, or
+/// Builds a cluster from its name, which is that of a [`Demanding`] cluster, or
 /// `HOSTSxVMS-HARDWARE` as in `64x8000-alike`.
 pub fn plan_by_name(name: &str) -> Option<Plan> {
-    if let Some(published) = Published::from_name(name) {
-        return Some(published.plan(1));
-    }
     if let Some(demanding) = Demanding::from_name(name) {
         return Some(demanding.plan());
     }
@@ -96,18 +80,10 @@ pub fn plan_by_name(name: &str) -> Option<Plan> {
 #[cfg(test)]
 mod tests {
     use super::{Hardware, plan_by_name};
-    use crate::operations::AssessedPlan;
     use headroom_model::settings::Effort;
     use headroom_solver::cluster::Placement;
-    use headroom_solver::placement::Answer;
     use headroom_solver::survival::{self, PlacementState, Verdict};
-
-    /// Checks whether the current placement survives any single failure.
-    fn verdict(assessed: &AssessedPlan) -> Verdict {
-        let cluster = &assessed.assessment.cluster;
-        let placement = Placement::given(cluster);
-        survival::level(&PlacementState::new(cluster, &placement), 1, Effort::INTERACTIVE).verdict
-    }
+    use headroom_solver::validate;
 
     /// A cluster without failover capacity would make the benchmarks trivial.
     #[test]
@@ -115,13 +91,14 @@ mod tests {
         for size in ["4x20", "8x100", "16x400", "64x1000"] {
             for hardware in Hardware::ALL {
                 let name = format!("{size}-{}", hardware.name());
-                let assessed = plan_by_name(&name).and_then(AssessedPlan::new).expect("a cluster");
-                assert_eq!(verdict(&assessed), Verdict::Survives, "{name}");
-                assert!(matches!(assessed.best_case.planned, Answer::Placed(_)), "{name}");
+                let plan = plan_by_name(&name).expect("a plan");
+                let cluster = validate::check(&plan).cluster.expect("a cluster");
+                let placement = Placement::given(&cluster);
+                let state = PlacementState::new(&cluster, &placement);
+                let verdict = survival::level(&state, 1, Effort::INTERACTIVE).verdict;
+                assert_eq!(verdict, Verdict::Survives, "{name}");
             }
         }
-        let assessed = plan_by_name("few-large").and_then(AssessedPlan::new).expect("a cluster");
-        assert_eq!(verdict(&assessed), Verdict::Survives);
     }
 
     #[test]
