@@ -46,8 +46,6 @@ use std::cell::RefCell;
 use js_sys::{Function, Uint8Array};
 use wasm_bindgen::JsValue;
 
-#[cfg(not(target_arch = "wasm32"))]
-pub use app::first_view;
 pub use app::{DeferredUi, UiLoader, deferred_ui};
 pub use browser::worker::WorkerConfig;
 pub use requests::{

@@ -135,7 +135,7 @@ fn format() -> TaskResult {
 }
 
 fn clippy_native() -> TaskResult {
-    clippy(&["--workspace", "--all-targets", "--features", "xtask/split,headroom-www/prerender"])
+    clippy(&["--workspace", "--all-targets", "--features", "xtask/split"])
 }
 
 /// Lints the web app and the JavaScript bindings together, so that the core is checked once.

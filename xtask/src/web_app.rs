@@ -1,16 +1,15 @@
 //! Assembles the web app from the static files of `www/` and the compiled modules.
 //!
 //! The app and its workers are one module, split into parts. A second module imports inventories,
-//! and `www/inventory.js` loads it with the first inventory. The build prerenders the first view
-//! into the document, so it appears before any module loads.
+//! and `www/inventory.js` loads it with the first inventory. The prerendered first view is
+//! part of the document, so it appears before any module loads.
 
 use std::path::Path;
 
-use crate::bindings::{self, BuildGoal, CargoTarget, Module};
+use crate::bindings::{BuildGoal, CargoTarget, Module};
 use crate::failure::{Failure, TaskResult};
 use crate::inline;
 use crate::minify;
-use crate::process;
 use crate::shrink::shrink;
 use crate::single_file;
 use crate::site::{self, Files};
@@ -95,22 +94,11 @@ fn first_answer_bytes(files: &Files) -> usize {
 /// The marker in `index.html` that the prerendered view replaces.
 const FIRST_VIEW_PLACEHOLDER: &str = "<!-- the first view -->";
 
-/// Inserts the prerendered first view. A separate program renders it, so it always reflects the
-/// current sources.
+/// Inserts the prerendered first view, which a test of `www` keeps current.
 fn with_first_view(document: &[u8]) -> TaskResult<String> {
-    // With the features of the whole workspace, this shares the core with the tests.
-    process::run(process::cargo().args([
-        "build",
-        "--workspace",
-        "--bin",
-        "first-view",
-        "--features",
-        "headroom-www/prerender",
-    ]))?;
-    let mut program = process::program(bindings::target_folder().join("debug/first-view"));
-    let view = process::output(&mut program)
-        .ok_or_else(|| Failure::new(format!("`{}` failed.", process::command_line(&program))))?;
-    Ok(String::from_utf8_lossy(document).replace(FIRST_VIEW_PLACEHOLDER, &view))
+    let path = crate::root().join("www/generated/first-view.html");
+    let view = std::fs::read_to_string(&path).map_err(Failure::for_path(&path))?;
+    Ok(String::from_utf8_lossy(document).replace(FIRST_VIEW_PLACEHOLDER, view.trim_end()))
 }
 
 /// Reads the files directly in `folder` that have a known media type.
@@ -126,4 +114,16 @@ pub fn static_files(folder: &Path) -> TaskResult<Files> {
         }
     }
     Ok(files)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_app_element_contains_exactly_the_first_view() {
+        let document = with_first_view(&sources().unwrap()["index.html"]).unwrap();
+        assert!(document.contains("id=\"answers-of-example\""), "{document}");
+        assert!(document.contains("</data></div>"), "{document}");
+    }
 }

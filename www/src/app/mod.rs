@@ -221,23 +221,5 @@ fn handle_event(event: WindowEvent, dispatch: &Callback<Action>) {
     }
 }
 
-/// Renders the HTML of a first visit, followed by the encoded answers for its example.
-///
-/// The build embeds this in `index.html`. It is visible before any other file has loaded, and lets
-/// the app start without waiting for a worker.
-#[cfg(not(target_arch = "wasm32"))]
-pub fn first_view() -> String {
-    use crate::browser::prerendered;
-    use crate::requests::{assess::Assess, run_sync};
-    let assess_starter = || run_sync(Assess, &crate::views::starter_plan());
-    let embedded_data = prerendered::data_element(&assess_starter());
-    let renderer = yew::ServerRenderer::<App>::with_props(move || {
-        let starter = Some(Rc::new(assess_starter()));
-        let start = StartupInputs { starter, ..StartupInputs::for_example(Rc::default()) };
-        AppProps { start: Rc::new(start) }
-    });
-    futures::executor::block_on(renderer.hydratable(false).render()) + &embedded_data
-}
-
 #[cfg(test)]
 mod tests;

@@ -10,7 +10,7 @@ use headroom_text::report::blocks::{Block, Table, TextSection};
 use test_support::full::assess_fully;
 use yew::prelude::*;
 
-use super::{App, AppProps, first_view};
+use super::{App, AppProps};
 use crate::dialogs::dialog;
 use crate::example;
 use crate::kit::table::{PreviewHandler, PrintMode};
@@ -22,6 +22,7 @@ use crate::shared;
 use crate::shared::{Shared, ShownPlan};
 use crate::state::{self, Action, ProposedChange, StartupInputs, ViewState};
 
+mod first_view;
 mod wording;
 
 fn render<C: BaseComponent>(props: impl FnOnce() -> C::Properties + Send + 'static) -> String {

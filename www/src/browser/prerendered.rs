@@ -1,4 +1,4 @@
-//! The answers for the example in the form, which the build embeds in the prerendered page.
+//! The answers for the example in the form, which are embedded in the prerendered page.
 //!
 //! A first visit starts from them, without waiting for a worker.
 
@@ -13,7 +13,7 @@ use crate::requests;
 const ID: &str = "answers-of-example";
 
 /// Encodes a report as an HTML `<data>` element.
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(test)]
 pub fn data_element(report: &Report) -> String {
     let text = STANDARD_NO_PAD.encode(requests::encode(report));
     format!("<data id=\"{ID}\" value=\"{text}\"></data>")

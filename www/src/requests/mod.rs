@@ -267,8 +267,8 @@ pub fn handle_encoded<Q: RequestSet>(
     Some(request.handle(cache, emit))
 }
 
-/// Handles a request on the calling thread, for prerendering and tests.
-#[cfg(not(target_arch = "wasm32"))]
+/// Handles a request on the calling thread.
+#[cfg(test)]
 pub fn run_sync<Q: WorkerRequest>(request: Q, plan: &headroom_model::model::Plan) -> Q::Response {
     let mut cache = WorkerCache::default();
     cache.set_plan(Some(&encode(plan)));

@@ -4,7 +4,7 @@ use super::*;
 
 #[test]
 fn prerendered_view_has_the_form_and_a_labeled_example() {
-    let html = first_view();
+    let html = first_view::html();
     for task in [
         "Check my cluster",
         "Migration link",
