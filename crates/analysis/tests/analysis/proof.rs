@@ -7,13 +7,13 @@
 //! In a formula, `+1 x1 +1 x2 >= 2 ;` demands two VMs of one kind, and `*` starts a comment. The
 //! minimum counts at the end of the random tests ensure that enough cases reach each assertion.
 
-#![cfg(not(target_family = "wasm"))] // The checker needs a native file system.
+#![cfg(not(target_family = "wasm"))] // The checkers are programs, which WASI cannot start.
 
 mod placements;
 
 use std::fs;
-use std::panic::catch_unwind;
 use std::path::PathBuf;
+use std::process::Command;
 
 use headroom_analysis::proof::{Formula, derivation, refutation};
 use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
@@ -27,7 +27,16 @@ use headroom_solver::placement::{Answer, Refutation};
 
 use test_support::full::assess_fully;
 use test_support::oracle::{Case, Random, sample};
-use test_support::published;
+use test_support::{published, require_tool};
+
+/// VeriPB's answer to whether a proof refutes a formula. A failure contains what it printed.
+#[derive(Debug, PartialEq)]
+enum Verdict {
+    Accepted,
+    Rejected(String),
+    /// It crashed, or concluded something else.
+    Missing(String),
+}
 
 /// A temporary directory for a checker's input files, removed on drop.
 struct TempDir(PathBuf);
@@ -40,17 +49,19 @@ impl TempDir {
         TempDir(path)
     }
 
-    /// Succeeds if VeriPB confirms that the proof refutes the formula.
-    fn run_veripb(&self, formula: &str, proof: &str) -> Result<(), String> {
-        let args = veripb::args::Args {
-            formula: self.0.join("no.opb"),
-            derivation: self.0.join("no.pbp"),
-            print_verification_result: false,
-            ..Default::default()
-        };
-        fs::write(&args.formula, formula).unwrap();
-        fs::write(&args.derivation, proof).unwrap();
-        veripb::run_checker(args).map_err(|error| error.to_string())
+    fn run_veripb(&self, formula: &str, proof: &str) -> Verdict {
+        let paths = ["no.opb", "no.pbp"].map(|name| self.0.join(name));
+        fs::write(&paths[0], formula).unwrap();
+        fs::write(&paths[1], proof).unwrap();
+        // A backtrace for each rejection would take longer than the check.
+        let output =
+            Command::new("veripb").args(paths).env("RUST_BACKTRACE", "0").output().unwrap();
+        let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+        match output.status.code() {
+            Some(0) if text.contains("s VERIFIED UNSATISFIABLE") => Verdict::Accepted,
+            Some(1) => Verdict::Rejected(text),
+            _ => Verdict::Missing(text),
+        }
     }
 }
 
@@ -98,7 +109,7 @@ fn verified_proof(plan: &Plan, name: &str, dir: &TempDir) -> Option<VerifiedProo
         return None;
     };
     let checked = dir.run_veripb(&text, &proof);
-    assert_eq!(checked, Ok(()), "{name}: {refutation:?}\n{text}\n{proof}");
+    assert_eq!(checked, Verdict::Accepted, "{name}: {refutation:?}\n{text}\n{proof}");
     Some(VerifiedProof { formula: text, proof, refutation })
 }
 
@@ -156,6 +167,9 @@ fn with_other_divisors(proof: &str) -> Option<String> {
 
 #[test]
 fn veripb_accepts_valid_proofs_and_rejects_invalid_ones() {
+    if !require_tool("veripb") {
+        return;
+    }
     let dir = TempDir::new("random");
     let (mut proved, mut rejected_one_vm, mut rejected_larger_hosts, mut rejected_divisors) =
         (0, 0, 0, 0);
@@ -170,14 +184,18 @@ fn veripb_accepts_valid_proofs_and_rejects_invalid_ones() {
         proved += 1;
         if let Some(feasible_formula) = with_larger_hosts(&plan, &verified.refutation.failed) {
             let verdict = dir.run_veripb(&feasible_formula, &verified.proof);
-            assert!(verdict.is_err(), "seed {seed}\n{feasible_formula}\n{}", verified.proof);
+            assert!(
+                matches!(verdict, Verdict::Rejected(_)),
+                "seed {seed}: {verdict:?}\n{feasible_formula}\n{}",
+                verified.proof
+            );
             rejected_larger_hosts += 1;
         }
         if let Some(corrupted_proof) = with_other_divisors(&verified.proof) {
             // Some proofs remain valid with other divisors. A larger divisor can also empty an
             // inequality, and VeriPB panics if it then has to multiply that by 2^63 or more.
-            let verdict = catch_unwind(|| dir.run_veripb(&verified.formula, &corrupted_proof));
-            rejected_divisors += u32::from(matches!(verdict, Ok(Err(_))));
+            let verdict = dir.run_veripb(&verified.formula, &corrupted_proof);
+            rejected_divisors += u32::from(matches!(verdict, Verdict::Rejected(_)));
         }
         // A VM that is too large for every host is infeasible even on its own.
         // The proof labels the steps that exclude such a VM with `@u`.
@@ -189,7 +207,11 @@ fn veripb_accepts_valid_proofs_and_rejects_invalid_ones() {
                 break;
             };
             let verdict = dir.run_veripb(&feasible_formula, &verified.proof);
-            assert!(verdict.is_err(), "seed {seed}\n{feasible_formula}\n{}", verified.proof);
+            assert!(
+                matches!(verdict, Verdict::Rejected(_)),
+                "seed {seed}: {verdict:?}\n{feasible_formula}\n{}",
+                verified.proof
+            );
             rejected_one_vm += 1;
         }
     }
@@ -264,6 +286,9 @@ fn formula_of_a_feasible_plan_is_satisfiable() {
 /// host.
 #[test]
 fn veripb_accepts_proofs_that_enumerate_host_packings() {
+    if !require_tool("veripb") {
+        return;
+    }
     let dir = TempDir::new("fillings");
     let (mut proved, mut searched) = (0, 0);
     let seeds = sample(400);
@@ -300,6 +325,9 @@ fn veripb_accepts_proofs_that_enumerate_host_packings() {
 
 #[test]
 fn veripb_accepts_proofs_for_published_cases() {
+    if !require_tool("veripb") {
+        return;
+    }
     let dir = TempDir::new("published");
     let (mut proved, mut searched) = (0, 0);
     let cases = published::cases();
@@ -332,5 +360,7 @@ fn small_proof_matches_the_documentation() {
     assert_eq!((formula.name.as_str(), proof.name.as_str()), ("small-no.opb", "small-no.pbp"));
     let documented = include_str!("../../../../docs/reference/export.md");
     assert!(documented.contains(&formula.text), "{}", formula.text);
-    assert_eq!(TempDir::new("small").run_veripb(&formula.text, &proof.text), Ok(()));
+    if require_tool("veripb") {
+        assert_eq!(TempDir::new("small").run_veripb(&formula.text, &proof.text), Verdict::Accepted);
+    }
 }
