@@ -189,7 +189,7 @@ fn nothing_is_left_unfinished() {
         concat!("XX", "X:"),
     ];
     let sources =
-        files(&["src", "crates", "cli", "www/src", "xtask/src", "tests", "benches"], &[".rs"]);
+        files(&["src", "crates", "cli", "www/src", "xtask", "tests", "benches"], &[".rs"]);
     let violations =
         lines_where(&sources, |line| markers.iter().any(|marker| line.contains(marker)));
     expect_none("Unfinished", &violations);

@@ -2,19 +2,7 @@
 
 use std::io::Write;
 
-/// Compresses for `Content-Encoding: br`, with quality 11 and a 4 MiB window.
-pub fn brotli(bytes: &[u8]) -> Vec<u8> {
-    let settings = brotli::enc::BrotliEncoderParams {
-        quality: 11,
-        lgwin: 22,
-        size_hint: bytes.len(),
-        ..Default::default()
-    };
-    let mut compressed = Vec::new();
-    // Reading from and writing to memory cannot fail.
-    let _ = brotli::BrotliCompress(&mut &bytes[..], &mut compressed, &settings);
-    compressed
-}
+pub use site_brotli::compress as brotli;
 
 /// Gzip, level 9, without a time stamp or file name.
 pub fn gzip(bytes: &[u8]) -> Vec<u8> {

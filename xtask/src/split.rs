@@ -26,15 +26,8 @@ pub fn split_module(
         Failure::new(format!("{} cannot be split: {error:#}.", module.display()))
     };
     let (main_part, index) = (folder.join("first.wasm"), folder.join("parts.json"));
-    // With the features of the whole workspace, most dependencies are already compiled.
-    process::run(process::cargo().args([
-        "build",
-        "--workspace",
-        "--features",
-        "xtask/split",
-        "--bin",
-        "split-module",
-    ]))?;
+    let build = ["build", "--package", "split-module", "--features", "split"];
+    process::run(process::cargo().args(build))?;
     let mut splitter = process::program(target.join("debug/split-module"));
     process::run(splitter.args([module, folder, &main_part, Path::new(LOADER), &index]))?;
     let index = std::fs::read(&index).map_err(Failure::for_path(&index))?;

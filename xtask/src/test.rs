@@ -135,7 +135,7 @@ fn format() -> TaskResult {
 }
 
 fn clippy_native() -> TaskResult {
-    clippy(&["--workspace", "--all-targets", "--features", "xtask/split"])
+    clippy(&["--workspace", "--all-targets", "--features", "split-module/split"])
 }
 
 /// Lints the web app and the JavaScript bindings together, so that the core is checked once.
@@ -162,8 +162,15 @@ fn native_tests() -> TaskResult {
 fn wasm_tests() -> TaskResult {
     tools::require_target(WASI)?;
     tools::require_node(false)?;
-    let native_only =
-        ["headroom-cli", "headroom-www", "headroom-workbook", "headroom-bench", "xtask"];
+    let native_only = [
+        "headroom-cli",
+        "headroom-www",
+        "headroom-workbook",
+        "headroom-bench",
+        "site-brotli",
+        "split-module",
+        "xtask",
+    ];
     let mut test = cargo();
     test.args(["test", "--target", WASI, "--workspace", "--lib", "--tests"]);
     process::run(test.args(native_only.iter().flat_map(|name| ["--exclude", name])))
