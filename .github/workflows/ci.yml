@@ -7,7 +7,7 @@ on:
   workflow_call:
     inputs:
       full:
-        description: Also run the slow checks for a release
+        description: Run the three slow jobs for a release instead of the default run
         type: boolean
         default: false
 
@@ -16,12 +16,16 @@ permissions:
 
 jobs:
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        job: ${{ fromJSON(inputs.full && '["native", "web", "release"]' || '["default"]') }}
     runs-on: ubuntu-24.04
     # The drill needs Debian 12's packages, and the privilege to create namespaces.
     container:
       image: rust:1.95-bookworm
       options: --privileged --init
-    timeout-minutes: ${{ inputs.full && 300 || 90 }}
+    timeout-minutes: ${{ inputs.full && 120 || 90 }}
     steps:
       - uses: actions/checkout@v6
         with:
@@ -32,7 +36,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - run: .ci/run ${{ inputs.full && '--full' || '' }}
+      - run: .ci/run ${{ inputs.full && format('--full {0}', matrix.job) || '' }}
 
   # A release calls these itself, so that a failure holds back only the files of that system.
   portability:

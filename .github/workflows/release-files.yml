@@ -17,7 +17,7 @@ on:
         type: string
         default: ubuntu-24.04
       container:
-        description: An image with Rust, or nothing to build on the runner. The default is what `.ci/run --full` tests.
+        description: An image with Rust, or nothing to build on the runner. The default is what `.ci/run --full release` tests.
         type: string
         default: rust:1.95-bookworm
 

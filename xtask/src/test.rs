@@ -23,94 +23,103 @@ pub struct Options {
     /// Leave out the packages, the web app and the browsers
     #[arg(long)]
     pub fast: bool,
-    /// Leave out what `cargo test --workspace` runs
-    #[arg(long)]
-    pub skip_native: bool,
-    /// Run one half of the steps
-    #[arg(long, value_enum)]
-    pub only: Option<Half>,
+    /// Run only these stages, separated by commas
+    #[arg(long, value_enum, value_delimiter = ',', value_name = "STAGES", conflicts_with = "fast")]
+    pub only: Vec<Stage>,
 }
 
-/// The steps before the first one that needs a browser, or the steps from there on.
+/// A group of steps.
 #[derive(Debug, Clone, Copy, PartialEq, clap::ValueEnum)]
-pub enum Half {
-    /// The checks and builds
-    Builds,
-    /// The tests in browsers, after `--only builds`
+pub enum Stage {
+    /// Formatting, linters and Clippy
+    Lints,
+    /// What `cargo test --workspace` runs
+    Native,
+    /// The core's tests as WebAssembly, only with HEADROOM_FULL=1
+    Wasi,
+    /// The packages of the CLI
+    Packages,
+    /// The builds of the web app and of the npm package
+    Web,
+    /// The tests in browsers and in Node.js, after `web`
     Browsers,
+    /// The release files, only with HEADROOM_FULL=1
+    Release,
 }
 
-/// A step's title and function.
-type Step = (&'static str, fn() -> TaskResult);
+/// The runs that have a step.
+#[derive(Debug, Clone, Copy, PartialEq)]
+enum Tier {
+    Default,
+    Full,
+    Both,
+}
 
-const LINTS: [Step; 4] = [
-    ("Format", format),
-    ("Lints of scripts and workflows", other_lints),
-    ("Clippy, native", clippy_native),
-    ("Clippy, WebAssembly", || clippy_wasm("headroom/js,headroom-www/unsplit")),
-];
-const NATIVE: Step = ("Native tests", native_tests);
-const BROWSER_TOOLS: Step = ("Tools of the browser tests", require_browser_tools);
-const PACKAGES: Step = ("Packages of the CLI", package::create);
-const DEVELOPMENT_SITE: Step = ("Development site", development::run);
-const DEVELOPMENT_SERVER: Step = ("Development server", development_server);
+/// A step's title, the runs and the stages that need it, and its function.
+type Step = (&'static str, Tier, &'static [Stage], fn() -> TaskResult);
 
-/// The steps of a default run after the native tests. They share one WebAssembly build of the core.
-const DEFAULT_ARTIFACTS: [Step; 6] = [
-    BROWSER_TOOLS,
-    PACKAGES,
-    DEVELOPMENT_SITE,
-    ("npm package, debug build", || build_npm_package(js::DEBUG_MODULE)),
-    DEVELOPMENT_SERVER,
-    ("Tests in browsers and in Node.js", || browser_tests(&development::folder())),
-];
-
-const FULL_CHECKS: [Step; 2] = [
-    ("Clippy, WebAssembly in parts", || clippy_wasm("headroom/js")),
-    ("Tests of the core as WebAssembly", wasm_tests),
-];
-
-/// The site is built late, because it compiles in the background until then.
-const FULL_ARTIFACTS: [Step; 9] = [
-    BROWSER_TOOLS,
-    PACKAGES,
-    ("Installation from the packages", package::install),
-    DEVELOPMENT_SITE,
-    DEVELOPMENT_SERVER,
-    ("npm package", || build_npm_package(js::MODULE)),
-    ("Optimized site", dist::run),
-    ("Release files", release_files),
-    ("Tests in browsers and in Node.js", || browser_tests(&dist::folder())),
-];
+/// The steps in their order. The optimized modules come late, because they compile in the background until then. A
+/// default run has only one WebAssembly build of the core.
+const STEPS: &[Step] = {
+    use Stage::{Browsers, Lints, Native, Packages, Release, Wasi, Web};
+    use Tier::{Both, Default, Full};
+    &[
+        ("Format", Both, &[Lints], format),
+        ("Lints of scripts and workflows", Both, &[Lints], other_lints),
+        ("Clippy, native", Both, &[Lints], clippy_native),
+        ("Clippy, WebAssembly", Both, &[Lints], || clippy_wasm("headroom/js,headroom-www/unsplit")),
+        ("Clippy, WebAssembly in parts", Full, &[Lints], || clippy_wasm("headroom/js")),
+        ("Native tests", Both, &[Native], native_tests),
+        ("Tests of the core as WebAssembly", Full, &[Wasi], wasm_tests),
+        ("Tools of the browser tests", Both, &[Web], require_browser_tools),
+        ("Packages of the CLI", Both, &[Packages], package::create),
+        ("Installation from the packages", Full, &[Packages], package::install),
+        ("Development site", Both, &[Web], development::run),
+        ("npm package, debug build", Default, &[Web], || build_npm_package(js::DEBUG_MODULE)),
+        ("Development server", Both, &[Browsers], development_server),
+        ("npm package", Full, &[Web, Release], || build_npm_package(js::MODULE)),
+        (OPTIMIZED_SITE, Full, &[Web, Release], dist::run),
+        ("Release files", Full, &[Release], release_files),
+        (BROWSER_TESTS, Default, &[Browsers], || browser_tests(&development::folder())),
+        (BROWSER_TESTS, Full, &[Browsers], || browser_tests(&dist::folder())),
+    ]
+};
+const OPTIMIZED_SITE: &str = "Optimized site";
+const BROWSER_TESTS: &str = "Tests in browsers and in Node.js";
 
 /// The test of `cargo xtask serve`. It runs alone, because it writes the development site.
 const SERVE_TEST: &str = "tests/web/serve.test.mjs";
 
+impl Options {
+    fn includes(&self, stage: Stage) -> bool {
+        if self.fast {
+            return matches!(stage, Stage::Lints | Stage::Native | Stage::Wasi);
+        }
+        self.only.is_empty() || self.only.contains(&stage)
+    }
+
+    fn steps(&self, run: Tier) -> Vec<&'static Step> {
+        let is_selected = |(_, tier, stages, _): &&Step| {
+            [run, Tier::Both].contains(tier) && stages.iter().any(|stage| self.includes(*stage))
+        };
+        STEPS.iter().filter(is_selected).collect()
+    }
+}
+
 /// Runs the steps that the options select.
 pub fn run(options: &Options) -> TaskResult {
     let is_full = std::env::var("HEADROOM_FULL").is_ok_and(|value| value == "1");
-    let mut steps = LINTS.to_vec();
-    steps.extend((!options.skip_native).then_some(NATIVE));
-    if is_full {
-        steps.extend(FULL_CHECKS);
+    let steps = options.steps(if is_full { Tier::Full } else { Tier::Default });
+    if steps.is_empty() {
+        return Err(Failure::new("these stages run only with HEADROOM_FULL=1. Set that variable."));
     }
     let mut modules = Vec::new();
-    if is_full && !options.fast {
-        steps.extend(FULL_ARTIFACTS);
+    if steps.iter().any(|(title, ..)| *title == OPTIMIZED_SITE) {
         modules.extend(web_app::MODULES.into_iter().chain([js::MODULE]));
-    } else if !options.fast {
-        steps.extend(DEFAULT_ARTIFACTS);
     }
-    let first_browser_step =
-        steps.iter().position(|step| step.0 == DEVELOPMENT_SERVER.0).unwrap_or(steps.len());
-    let steps = match options.only {
-        Some(Half::Builds) => &steps[..first_browser_step],
-        Some(Half::Browsers) => &steps[first_browser_step..],
-        None => &steps[..],
-    };
     let _background_builds = BackgroundBuilds::start(modules)?;
     let count = steps.len();
-    for (number, (title, run)) in (1..).zip(steps) {
+    for (number, (title, _, _, run)) in (1..).zip(steps) {
         println!("\n== {number}/{count} {title} ==");
         let start = Instant::now();
         run().map_err(|failure| Failure::new(format!("step {number}, \"{title}\": {failure}")))?;
@@ -183,7 +192,7 @@ fn build_npm_package(module: Module) -> TaskResult {
 }
 
 fn development_server() -> TaskResult {
-    process::run(&mut node_tests(&[SERVE_TEST.into()])?)
+    process::run(&mut node_tests_with_browsers(&[SERVE_TEST.into()])?)
 }
 
 /// Writes the release files for Linux and Windows from the built site and npm package, and tests them.
@@ -199,7 +208,11 @@ fn release_files() -> TaskResult {
     ])?;
     release::write_web_files()?;
     release::write_checksums()?;
-    let mut tests = node_tests(&["tests/release-files/files.test.mjs".into()])?;
+    // The tests compare with the development build. With an example, it has the features of `cargo test`.
+    let development_cli = ["--workspace", "--bin", "headroom", "--example", "inventory-samples"];
+    process::run(cargo().arg("build").args(development_cli))?;
+    tools::require_node(true)?;
+    let mut tests = node_tests(&["tests/release-files/files.test.mjs".into()]);
     process::run(tests.env("HEADROOM_RELEASE", release::folder()))
 }
 
@@ -211,11 +224,11 @@ fn require_browser_tools() -> TaskResult {
 }
 
 fn browser_tests(site: &Path) -> TaskResult {
-    process::run(node_tests(&browser_test_files()?)?.env("HEADROOM_DIST", site))
+    process::run(node_tests_with_browsers(&browser_test_files()?)?.env("HEADROOM_DIST", site))
 }
 
 /// The command that runs these files in Node's test runner, with a timeout on Node.js 20 and later.
-fn node_tests(files: &[PathBuf]) -> TaskResult<Command> {
+fn node_tests(files: &[PathBuf]) -> Command {
     let mut node = program("node");
     node.args(["--test", "--test-reporter=spec"]);
     if tools::node_version().is_some_and(|major| major >= 20) {
@@ -225,6 +238,11 @@ fn node_tests(files: &[PathBuf]) -> TaskResult<Command> {
         node.arg(format!("--test-concurrency={}", cores.min(4)));
     }
     node.args(files);
+    node
+}
+
+fn node_tests_with_browsers(files: &[PathBuf]) -> TaskResult<Command> {
+    let mut node = node_tests(files);
     node.env("CHROMIUM", tools::require_chromium()?);
     node.envs(std::env::current_exe().ok().map(|xtask| ("XTASK", xtask)));
     node.env("FIREFOX", tools::require_firefox()?);
@@ -243,4 +261,41 @@ fn browser_test_files() -> TaskResult<Vec<PathBuf>> {
         .map(|name| PathBuf::from("tests/web").join(name))
         .filter(|file| !file.ends_with(SERVE_TEST))
         .collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::ValueEnum;
+
+    use super::*;
+
+    /// The stages that a function of `.ci/run` passes to `--only`.
+    fn stages_of(function: &str) -> Vec<Stage> {
+        let script = include_str!("../../.ci/run");
+        let (_, body) = script.split_once(&format!("\n{function}() {{\n")).unwrap();
+        let (body, _) = body.split_once("\n}\n").unwrap();
+        let words: Vec<&str> = body.split_whitespace().collect();
+        let lists =
+            words.windows(2).filter(|pair| ["--only", "background_stages"].contains(&pair[0]));
+        let names = lists.flat_map(|pair| pair[1].trim_end_matches(';').split(','));
+        names.map(|name| Stage::from_str(name, false).unwrap()).collect()
+    }
+
+    /// The titles of the steps that those functions leave out.
+    fn left_out(functions: &[&str], run: Tier) -> Vec<&'static str> {
+        let titles =
+            |options: Options| Vec::from_iter(options.steps(run).iter().map(|step| step.0));
+        let only: Vec<Stage> = functions.iter().flat_map(|name| stages_of(name)).collect();
+        assert!(!only.is_empty());
+        let selected = titles(Options { fast: false, only });
+        titles(Options::default()).into_iter().filter(|title| !selected.contains(title)).collect()
+    }
+
+    /// `.ci/run` starts the native tests itself.
+    #[test]
+    fn ci_runs_every_other_step() {
+        assert_eq!(left_out(&["default_run"], Tier::Default), ["Native tests"]);
+        let jobs = ["native_job", "web_job", "release_job"];
+        assert_eq!(left_out(&jobs, Tier::Full), ["Native tests"]);
+    }
 }

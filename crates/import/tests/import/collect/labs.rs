@@ -22,8 +22,10 @@ fn can_run(tool: &str) -> bool {
         return require_tool(tool);
     }
     // The test harness hides what the print macros write in a passing test.
-    let _ =
-        writeln!(std::io::stderr(), "Skipped the comparison with `{tool}`. Run `.ci/run --full`.");
+    let _ = writeln!(
+        std::io::stderr(),
+        "Skipped the comparison with `{tool}`. Run `.ci/run --full native`."
+    );
     false
 }
 
