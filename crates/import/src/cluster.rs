@@ -1,8 +1,7 @@
 //! The identity and display name of a cluster in an inventory.
 
-use std::collections::BTreeSet;
-
 use headroom_document::limits;
+use headroom_model::base::Interner;
 use headroom_model::base::words::{counted, vms};
 use headroom_model::model::Plan;
 use serde::Serialize;
@@ -129,7 +128,7 @@ impl Cluster {
     }
 
     /// Whether the label is one of these file names, or is qualified with one.
-    pub(crate) fn is_named_after(&self, file_names: &BTreeSet<String>) -> bool {
+    pub(crate) fn is_named_after(&self, file_names: &Interner<String>) -> bool {
         file_names.contains(&self.name)
             || file_names.contains(&self.source) && self.label == self.qualified_name(2)
     }

@@ -13,10 +13,9 @@
 //!
 //! Formats without a cell delimiter use `','` as their `separator`.
 
-use std::collections::BTreeSet;
-
 use headroom_document::plans::{self, Collection, StoredCluster};
 use headroom_document::{document, limits, link};
+use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::base::problem::Place;
 use headroom_model::base::problem::Problem;
@@ -234,12 +233,12 @@ impl Sources {
     }
 
     /// The names of the inventory files, alone and with each of their sheets.
-    pub(crate) fn file_names(&self) -> BTreeSet<String> {
-        let mut names = BTreeSet::from_iter(self.collected.iter().map(|(file, _)| file.clone()));
+    pub(crate) fn file_names(&self) -> Interner<String> {
+        let mut names = Interner::from_iter(self.collected.iter().map(|(file, _)| file.clone()));
         for source in self.sheets.iter().filter(|source| !source.file.is_empty()) {
             names.extend([source.file.clone(), source.location()]);
         }
-        names.remove("");
+        names.swap_remove("");
         names
     }
 

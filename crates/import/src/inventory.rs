@@ -2,8 +2,6 @@
 //!
 //! Every format produces an inventory, and only `assemble` converts it to a plan.
 
-use std::collections::BTreeSet;
-
 use headroom_model::base::problem::Problem;
 use headroom_model::base::{Interner, Lookup};
 
@@ -230,7 +228,7 @@ pub(crate) struct Inventory {
     pub(crate) unlisted_hosts: Vec<String>,
     pub(crate) vms: Vec<VmRecord>,
     /// The names of the VMs whose rows were skipped with a warning.
-    pub(crate) unread_vms: BTreeSet<String>,
+    pub(crate) unread_vms: Interner<String>,
     /// The running VMs that only a supplementary table shows.
     pub(crate) unlisted_vms: Vec<UnlistedVm>,
     /// The rows of cluster tables.
@@ -240,9 +238,9 @@ pub(crate) struct Inventory {
     pub(crate) tables: Vec<TableRecord>,
     pub(crate) listed_hosts: ListedHosts,
     /// The numbers of the generic tables whose rows are only assumed to be single machines.
-    pub(crate) tables_without_counts: BTreeSet<usize>,
+    pub(crate) tables_without_counts: Interner<usize>,
     /// The names of the input files, alone and with each of their sheets.
-    pub(crate) file_names: BTreeSet<String>,
+    pub(crate) file_names: Interner<String>,
     /// The tables that were read.
     pub(crate) mappings: Vec<TableColumns>,
     /// The names of the passthrough devices for which a table of VMs has a column.
@@ -304,10 +302,10 @@ impl Inventory {
     pub(crate) fn current_hosts_of<'v>(
         &self,
         vms: impl Iterator<Item = &'v VmRecord>,
-    ) -> BTreeSet<String> {
+    ) -> Interner<String> {
         let referenced = vms.flat_map(|vm| &vm.vm.current_hosts);
         let referenced = referenced.collect::<Interner<_>>().into_iter();
-        let mut referenced: BTreeSet<String> = referenced.map(|host| short_name(host)).collect();
+        let mut referenced: Interner<String> = referenced.map(|host| short_name(host)).collect();
         let by_id = self.hosts.iter().filter(|host| !host.id.is_empty());
         let by_id = by_id.filter(|host| referenced.contains(&short_name(&host.id)));
         let names: Vec<String> = by_id.map(|host| short_name(&host.host.name)).collect();

@@ -2,8 +2,7 @@
 //!
 //! The reserve is their memory plus the hypervisor's own, which may be measured.
 
-use std::collections::BTreeSet;
-
+use headroom_model::base::Interner;
 use headroom_model::model::{Plan, Power, VmGroup};
 use headroom_model::settings::host::host_reserve;
 use headroom_model::units::Memory;
@@ -26,7 +25,8 @@ pub(super) fn move_to_reserves(
     measured: &[Memory],
     stated: &mut Stated,
 ) {
-    let (mut removed, mut memory_by_host) = (BTreeSet::new(), vec![Memory::ZERO; plan.hosts.len()]);
+    let (mut removed, mut memory_by_host) =
+        (Interner::default(), vec![Memory::ZERO; plan.hosts.len()]);
     for (vm, (record, _)) in plan.vms.iter().zip(&selection.vms) {
         if !record.is_agent() {
             continue;
@@ -81,7 +81,7 @@ fn sized_host(plan: &Plan, vm: &VmGroup) -> Option<usize> {
 }
 
 /// Removes VMs, and keeps the measured CPU load and the free disk space.
-fn remove(plan: &mut Plan, names: &BTreeSet<String>) {
+fn remove(plan: &mut Plan, names: &Interner<String>) {
     let load = plan.policy.cpu_load.and_then(|_| plan.running_cpu_load());
     for vm in plan.vms.extract_if(.., |vm| names.contains(&vm.name)) {
         let used = vm.used_disk_space().unwrap_or_default();

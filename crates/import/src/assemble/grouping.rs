@@ -3,9 +3,7 @@
 //! VMs with the same size and rules become one group without individual names, which keeps links short
 //! and suits sharing.
 
-use std::collections::BTreeMap;
-
-use headroom_model::base::Interner;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::edit::references;
 use headroom_model::model::bounds::MAX_VMS;
 use headroom_model::model::{Plan, VmGroup, VmMemory};
@@ -26,7 +24,7 @@ pub(crate) fn group_identical(vms: Vec<VmGroup>) -> Vec<VmGroup> {
             group.add(vm);
         }
     }
-    let mut name_counts = BTreeMap::new();
+    let mut name_counts = Lookup::default();
     groups.into_iter().filter_map(|group| group.finish(&mut name_counts)).collect()
 }
 
@@ -77,7 +75,7 @@ impl GroupBuilder {
 
     /// Builds the group, with the average usage of its members. Returns `None` if it has no
     /// members.
-    fn finish(mut self, name_counts: &mut BTreeMap<String, u32>) -> Option<VmGroup> {
+    fn finish(mut self, name_counts: &mut Lookup<String, u32>) -> Option<VmGroup> {
         let mut vm = self.first?;
         vm.name = group_name(&vm, self.count, name_counts);
         vm.memory_in_use = self.has_memory_in_use.then(|| {
@@ -128,7 +126,7 @@ fn memory_size(vm: &VmGroup) -> Memory {
 
 /// Names a group after its size, as in `4 vCPU, 16 GiB #`. Member numbers follow the `#`.
 /// `name_counts` keeps the names of groups with the same size distinct.
-fn group_name(vm: &VmGroup, count: u32, name_counts: &mut BTreeMap<String, u32>) -> String {
+fn group_name(vm: &VmGroup, count: u32, name_counts: &mut Lookup<String, u32>) -> String {
     let size = format!("{} vCPU, {}", vm.vcpus, memory_size(vm));
     let occurrences = name_counts.entry(size.clone()).or_default();
     *occurrences += 1;

@@ -3,8 +3,7 @@
 //! A host of the VM's own cluster matches first, with or without its domain. Otherwise the match must
 //! be unique by full name, short name or the tool's reference.
 
-use std::collections::BTreeMap;
-
+use headroom_model::base::Lookup;
 use headroom_model::model::{HostGroup, member_name};
 
 use crate::inventory::{HostRecord, short_name};
@@ -13,7 +12,7 @@ use crate::inventory::{HostRecord, short_name};
 #[derive(Default)]
 pub(crate) struct HostNames {
     /// The value is empty if several hosts share the alias.
-    by_alias: BTreeMap<String, String>,
+    by_alias: Lookup<String, String>,
 }
 
 impl HostNames {

@@ -6,8 +6,8 @@
 //! The hosts and the VMs are the two *halves* of a plan, which can be imported separately.
 
 use std::cell::LazyCell;
-use std::collections::BTreeMap;
 
+use headroom_model::base::Lookup;
 use headroom_model::base::code;
 use headroom_model::model::{CheckKind, HostState, ImportNote, NoteResult, Plan};
 use headroom_model::units::Memory;
@@ -24,7 +24,7 @@ const INCOMPLETE_CODES: [u16; 4] =
 fn drop_unclear_subjects(plan: &mut Plan) {
     let hosts = plan.hosts.iter().map(|host| (&host.name, host.count));
     let vms = plan.vms.iter().map(|vm| (&vm.name, vm.count));
-    let counts = LazyCell::new(|| BTreeMap::from_iter(hosts.chain(vms)));
+    let counts = LazyCell::new(|| Lookup::from_iter(hosts.chain(vms)));
     // These notes name guests that the plan lacks.
     let names_left_out = |note: &ImportNote| note.code == Some(code::DOWN_WITH_HOST.into());
     for note in plan.import_notes.iter_mut().filter(|note| !names_left_out(note)) {

@@ -15,8 +15,9 @@
 //! and `resolve_host_names` rely on that.
 
 use std::cell::LazyCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
+use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::sorting::sort_by_key;
@@ -453,7 +454,7 @@ fn resolve_host_names(
     let mut unresolved: BTreeMap<String, (u32, usize)> = BTreeMap::new();
 
     let has_host_table = selection.hosts.iter().any(|(host, _)| !host.is_name_only);
-    let mut hosts_with_running_vms = BTreeSet::new();
+    let mut hosts_with_running_vms = Interner::default();
     for (index, vm) in plan.vms.iter_mut().enumerate() {
         // Line 0 means unknown.
         let record = selection.vms.get(index);
@@ -481,7 +482,7 @@ fn resolve_host_names(
     let hosts = inventory.hosts.iter();
     let all_host_names =
         LazyCell::new(|| hosts.map(|record| short_name(&record.host.name)).collect());
-    let is_in_inventory = |host: &str| BTreeSet::contains(&all_host_names, &short_name(host));
+    let is_in_inventory = |host: &str| Interner::contains(&all_host_names, &short_name(host));
     // One warning per reason, with each host as (name, VM count, first line).
     let mut by_reason: BTreeMap<&str, Vec<(String, u32, usize)>> = BTreeMap::new();
     for (host, (count, line)) in unresolved {
@@ -529,9 +530,9 @@ fn resolve_host_names(
 /// Clears owner lists that contain every host, because they restrict nothing. By default, a failover
 /// cluster resource lists all nodes, and a Ganeti instance its whole node group.
 fn clear_unrestricted_owners(plan: &mut Plan) {
-    let hosts: BTreeSet<&str> = plan.hosts.iter().map(|host| host.name.as_str()).collect();
+    let hosts: Interner<&str> = plan.hosts.iter().map(|host| host.name.as_str()).collect();
     for vm in &mut plan.vms {
-        let owners: BTreeSet<&str> = vm.possible_owners.iter().map(String::as_str).collect();
+        let owners: Interner<&str> = vm.possible_owners.iter().map(String::as_str).collect();
         if owners == hosts {
             vm.possible_owners.clear();
         }

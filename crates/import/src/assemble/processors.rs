@@ -1,7 +1,6 @@
 //! Determines whether the differences between the hosts' CPUs are visible to VMs.
 
-use std::collections::BTreeSet;
-
+use headroom_model::base::Interner;
 use headroom_model::model::Plan;
 use headroom_model::settings::processors::{is_in_service, processors};
 
@@ -14,7 +13,7 @@ pub(crate) fn apply_compatibility<'a>(
     records: impl Iterator<Item = &'a HostRecord>,
 ) {
     let records = records.filter(|record| is_in_service(&record.host));
-    let settings: BTreeSet<Option<bool>> = records.map(|record| record.evc_enabled).collect();
+    let settings: Interner<Option<bool>> = records.map(|record| record.evc_enabled).collect();
     let common_setting = settings.first().copied().flatten().filter(|_| settings.len() == 1);
     if processors(plan).len() > 1 && common_setting.is_some() {
         plan.policy.processor_compatibility = common_setting;

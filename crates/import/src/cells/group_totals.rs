@@ -2,8 +2,7 @@
 //!
 //! A remainder is rounded up for VMs and down for hosts.
 
-use std::collections::BTreeSet;
-
+use headroom_model::base::Interner;
 use headroom_model::model::{HostGroup, VmGroup, VmMemory};
 use headroom_model::units::{DiskSpace, Memory};
 
@@ -17,14 +16,14 @@ const MEMORY_STEP: Memory = Memory::from_mib(256);
 pub(crate) struct GroupTotals<'a> {
     table: &'a MappedTable<'a>,
     /// The indexes of the columns that were divided by more than one.
-    pub(crate) divided: BTreeSet<usize>,
+    pub(crate) divided: Interner<usize>,
     /// Those that left a remainder, so that the machines of a row must differ.
-    pub(crate) uneven: BTreeSet<usize>,
+    pub(crate) uneven: Interner<usize>,
 }
 
 impl<'a> GroupTotals<'a> {
     pub(crate) fn new(table: &'a MappedTable<'a>) -> GroupTotals<'a> {
-        GroupTotals { table, divided: BTreeSet::new(), uneven: BTreeSet::new() }
+        GroupTotals { table, divided: Interner::default(), uneven: Interner::default() }
     }
 
     pub(crate) fn divide_host(&mut self, host: &mut HostGroup) {

@@ -8,6 +8,7 @@
 
 use std::collections::BTreeMap;
 
+use headroom_model::base::Lookup;
 use headroom_model::base::code;
 use headroom_model::base::words::counted;
 use headroom_model::model::{HostState, PlanPart, Power, member_name};
@@ -132,7 +133,7 @@ impl Inventory {
             let mut remarks = remarks_of_odd_hosts(table);
             for (position, host) in table.iter().enumerate().filter(|(_, host)| is_idle(host)) {
                 let stands_out = notes_are_rare && !busy_hosts.is_empty();
-                let remarks = remarks.remove(&position).unwrap_or_default();
+                let remarks = remarks.swap_remove(&position).unwrap_or_default();
                 let notes = self.doubtful_notes(host, stands_out, &remarks);
                 if notes.is_empty() && position >= first_trailing && !host.notes.is_described {
                     trailing.push(host.host.name.clone());
@@ -241,13 +242,13 @@ fn is_rare(hosts: &[HostRecord], has: impl Fn(&HostRecord) -> bool) -> bool {
 
 /// The remarks that are rare in their column, if no host without one has the same size and naming.
 /// They are listed by the position of their row.
-fn remarks_of_odd_hosts(table: &[HostRecord]) -> BTreeMap<usize, Vec<&(usize, String)>> {
+fn remarks_of_odd_hosts(table: &[HostRecord]) -> Lookup<usize, Vec<&(usize, String)>> {
     /// A longer table is an export.
     const MAX_ROWS: usize = 200;
     /// A host with more such remarks is asked about for the first.
     const MAX_PER_HOST: usize = 5;
     if table.len() > MAX_ROWS {
-        return BTreeMap::new();
+        return Lookup::default();
     }
     let mut columns: BTreeMap<usize, Vec<_>> = BTreeMap::new();
     for (position, row) in table.iter().enumerate() {
@@ -265,7 +266,7 @@ fn remarks_of_odd_hosts(table: &[HostRecord]) -> BTreeMap<usize, Vec<&(usize, St
     kinds.iter().for_each(|kind| rows_of_kind[*kind] += 1);
     let hosts = |position: usize| u64::from(table[position].host.count);
     let all_hosts: u64 = (0..table.len()).map(hosts).sum();
-    let mut odd: BTreeMap<usize, Vec<_>> = BTreeMap::new();
+    let mut odd: Lookup<usize, Vec<_>> = Lookup::default();
     for remarks in columns.values() {
         if 2 * remarks.iter().map(|(position, _)| hosts(*position)).sum::<u64>() > all_hosts {
             continue;

@@ -11,8 +11,9 @@
 //! - `machine_count` refuses the whole table.
 
 use std::cell::{Cell, OnceCell, RefCell};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
+use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
 use headroom_model::units::{self, DiskSpace, Mark, Megahertz, Memory, TwoReadings, excerpt};
@@ -64,7 +65,7 @@ pub(crate) struct MappedTable<'a> {
     /// The optional columns whose invalid cells the user ignores.
     pub(crate) lenient_columns: Vec<usize>,
     /// For each optional column, the lines of its invalid cells that were read so far.
-    pub(crate) invalid_cells: RefCell<BTreeMap<usize, BTreeSet<usize>>>,
+    pub(crate) invalid_cells: RefCell<BTreeMap<usize, Interner<usize>>>,
 }
 
 /// The meaning, position and unit of one column.
@@ -513,7 +514,7 @@ format!("The column “{}” is ignored, so each row is one machine.", excerpt(h
                 .index_of(Column::Cluster)
                 .into_iter()
                 .flat_map(|index| self.rows.iter().map(move |row| row.cell(index).trim()));
-            let mut names = BTreeSet::from_iter(cells);
+            let mut names = Interner::from_iter(cells);
             names.retain(|name| !states::means_none(name) && states::parse_bool(name).is_err());
             names.into_iter().map(str::to_owned).collect()
         };

@@ -18,12 +18,10 @@
 //! `check_last_row` add labels, which excludes those rows from later sums. Finally, the rows are
 //! classified from top to bottom, because a grand total changes the rules for the rows below it.
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::words::counted;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::units::{Memory, excerpt};
 
 use crate::cells::mapped_table::{Entry, MappedTable};
@@ -71,8 +69,8 @@ pub(crate) fn find_total_rows(
     kind: RowKind,
     earlier_memory: Memory,
     problems: &mut Problems,
-) -> (BTreeMap<usize, String>, Option<(String, String)>) {
-    let mut totals = BTreeMap::new();
+) -> (Lookup<usize, String>, Option<(String, String)>) {
+    let mut totals = Lookup::default();
     if !matches!(kind, RowKind::Hosts | RowKind::Vms) {
         return (totals, None);
     }
@@ -83,7 +81,7 @@ pub(crate) fn find_total_rows(
     }
     let group_headings = match kind {
         RowKind::Hosts => rows.mark_group_headings(),
-        _ => BTreeSet::new(),
+        _ => Interner::default(),
     };
     let (last_host, last_vm_warning) = match kind {
         RowKind::Hosts => (rows.check_last_row(table), None),
@@ -206,13 +204,13 @@ impl<'a> LabeledRows<'a> {
 
     /// Labels headings such as “Cluster North” that contain the sums of the hosts below them, up to
     /// the next heading. Returns their indices.
-    fn mark_group_headings(&mut self) -> BTreeSet<usize> {
+    fn mark_group_headings(&mut self) -> Interner<usize> {
         let is_group = |entry: &Entry<'_>| entry.text(Column::Name).is_some_and(is_group);
         let entries = self.entries.iter().enumerate();
         let candidates: Vec<usize> =
             entries.filter(|(_, entry)| is_group(entry)).map(|(index, _)| index).collect();
         let ends = candidates.iter().skip(1).copied().chain([self.entries.len()]);
-        let mut headings = BTreeSet::new();
+        let mut headings = Interner::default();
         for (&index, end) in candidates.iter().zip(ends) {
             let rows_below = self.labels.iter().zip(&self.values);
             let rows_below = rows_below.take(end).skip(index + 1);

@@ -3,8 +3,7 @@
 //! Examples are “hv3 is out of order until further notice” above the hosts, and “Page 1 of 3” below
 //! them. A line that names a host or VM causes a warning.
 
-use std::collections::BTreeSet;
-
+use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::units::excerpt;
 
@@ -37,7 +36,7 @@ impl Inventory {
         let vms = self.vms.iter().map(|vm| short_name(&vm.vm.name));
         // Require a digit, because a name such as “mail” is also an ordinary word.
         let is_name = |name: &String| name.contains(|c: char| c.is_ascii_digit());
-        let names: BTreeSet<String> = hosts.chain(vms).filter(is_name).collect();
+        let names: Interner<String> = hosts.chain(vms).filter(is_name).collect();
         for source in &sources.sheets {
             for line in free_text_lines(source, tables) {
                 let words = line.split(|c: char| !(c.is_alphanumeric() || "-_.".contains(c)));
@@ -79,7 +78,7 @@ fn is_caption(line: &str) -> bool {
 /// The rows of a sheet that belong to no table and have at most two non-empty cells.
 pub(super) fn free_text_lines(source: &Source, tables: &[Table<'_>]) -> Vec<String> {
     let source_tables = tables.iter().filter(|table| std::ptr::eq(table.source, source));
-    let table_lines: BTreeSet<usize> = source_tables
+    let table_lines: Interner<usize> = source_tables
         .flat_map(|table| table.rows.iter().map(|row| row.line()).chain([table.line]))
         .collect();
     if table_lines.len() > MAX_ROWS {

@@ -5,8 +5,7 @@
 //!
 //! A file with a tool's export is exempt, because tools repeat their data in many forms.
 
-use std::collections::BTreeSet;
-
+use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::base::words::counted;
 use headroom_model::model::Power;
@@ -47,7 +46,7 @@ impl Inventory {
         options: &Options,
     ) -> Vec<&'a Source> {
         let exports = tables.iter().filter(|table| table.has_vendor_format());
-        let exports: BTreeSet<&str> = exports.map(|table| table.source.file.as_str()).collect();
+        let exports: Interner<&str> = exports.map(|table| table.source.file.as_str()).collect();
         let mut sheets = Vec::new();
         for source in sources.sheets.iter().filter(|source| !exports.contains(&*source.file)) {
             if source.sheet.is_unread {
@@ -205,7 +204,7 @@ impl Inventory {
     }
 
     /// The lowercase names of the hosts and VMs that were read.
-    fn machine_names(&self) -> BTreeSet<String> {
+    fn machine_names(&self) -> Interner<String> {
         let hosts = self.hosts.iter().map(|row| row.host.name.to_lowercase());
         hosts.chain(self.vms.iter().map(|row| row.vm.name.to_lowercase())).collect()
     }

@@ -3,11 +3,12 @@
 //! Cloud platforms size a VM by a flavor that another table defines. Proxmox VE lists the guests of one
 //! node at a time.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem, Severity};
 use headroom_model::base::words::counted;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::{HostState, VmMemory};
 use headroom_model::units::{DiskSpace, Memory};
 
@@ -29,7 +30,7 @@ impl Inventory {
         tables: impl Iterator<Item = &'l MappedTable<'a>>,
     ) {
         // (memory, vCPUs, disk) by flavor id and by flavor name.
-        let mut flavors: BTreeMap<String, (Memory, u32, Option<DiskSpace>)> = BTreeMap::new();
+        let mut flavors: Lookup<String, (Memory, u32, Option<DiskSpace>)> = Lookup::default();
         for entry in tables.flat_map(MappedTable::entries) {
             let memory = entry.nonzero_memory(Column::Memory).ok().flatten();
             let vcpus = entry.read(Column::Vcpus, values::parse_count_cell).ok().flatten();
@@ -128,7 +129,7 @@ impl Inventory {
     /// cause no warning, because another table lists their VMs.
     pub(crate) fn check_vms_without_memory(&self, problems: &mut Problems) {
         let imported = self.vms.iter().map(|record| record.vm.name.to_lowercase());
-        let imported: BTreeSet<String> = imported.collect();
+        let imported: Interner<String> = imported.collect();
         let names: BTreeSet<&str> = self.vms_without_memory.iter().map(String::as_str).collect();
         let is_missing = |name: &&str| !imported.contains(&name.to_lowercase());
         let missing: Vec<&str> = names.into_iter().filter(is_missing).collect();

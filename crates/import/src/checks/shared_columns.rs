@@ -4,8 +4,9 @@
 //! they also need a similar header. The plan later drops the labels that its placement does not obey, and only its
 //! assessment knows whether the others matter. So nothing here warns.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::labels::SITE;
 
 use crate::cells::mapped_table::MappedTable;
@@ -28,7 +29,7 @@ type RowId = (usize, usize);
 struct Cells<'a> {
     header: &'a ColumnHeader,
     is_site: bool,
-    by_row: BTreeMap<RowId, &'a str>,
+    by_row: Lookup<RowId, &'a str>,
     distinct: BTreeSet<&'a str>,
     is_boolean: bool,
 }
@@ -109,7 +110,7 @@ fn columns<'a>(tables: &'a [MappedTable<'a>], kind: RowKind, allowed: &[Column])
 enum Link<'a> {
     Amounts,
     /// The hosts' spelling of each value, by its lowercase form.
-    Texts(BTreeMap<String, &'a str>),
+    Texts(Lookup<String, &'a str>),
 }
 
 fn link<'a>(vms: &Cells<'a>, hosts: &Cells<'a>) -> Option<Link<'a>> {
@@ -121,7 +122,7 @@ fn link<'a>(vms: &Cells<'a>, hosts: &Cells<'a>) -> Option<Link<'a>> {
         return Some(Link::Amounts);
     }
     let offered = hosts.distinct.iter().flat_map(|cell| hosts.values(cell));
-    let offered = BTreeMap::from_iter(offered.map(|value| (value.to_lowercase(), value)));
+    let offered = Lookup::from_iter(offered.map(|value| (value.to_lowercase(), value)));
     let mut values = vms.distinct.iter().flat_map(|cell| vms.values(cell)).peekable();
     let is_shared =
         values.peek().is_some() && values.all(|value| offered.contains_key(&value.to_lowercase()));
@@ -153,7 +154,7 @@ impl Inventory {
                 Some((hosts, link)) => self.add_label(vms, Some(hosts), &link, options),
                 // The hosts and their sites may come from the plan, or from a later import.
                 None if vms.is_site && !has_hosts => {
-                    self.add_label(vms, None, &Link::Texts(BTreeMap::new()), options)
+                    self.add_label(vms, None, &Link::Texts(Lookup::default()), options)
                 }
                 None => {}
             }
@@ -208,7 +209,7 @@ impl Inventory {
             return;
         }
         let label = format!("{name}={}", others.next().unwrap_or(&"other"));
-        let mut ordinary = BTreeSet::new();
+        let mut ordinary = Interner::default();
         for record in &mut self.hosts {
             if !column.by_row.get(&(record.table_number, record.line)).is_some_and(is_recovery) {
                 record.host.labels.push(label.clone());

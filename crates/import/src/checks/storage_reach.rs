@@ -3,9 +3,10 @@
 //! A VM can restart only on a host that reaches its disks. If only one host does, or all storage is
 //! local, the inventory does not show whether replicas exist, so a warning is raised.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use headroom_model::base::code;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::{AccessKind, CheckKind};
 
 use crate::cells::mapped_table::{Entry, MappedTable};
@@ -28,9 +29,9 @@ const ALL_LOCAL: &str = "All VM storage is local, so a VM can restart only on a 
 #[derive(Default)]
 struct StorageAccess {
     /// For each datastore name, its instances as (vCenter, whether only one host reaches it).
-    datastores: BTreeMap<String, Vec<(String, bool)>>,
+    datastores: Lookup<String, Vec<(String, bool)>>,
     /// The nodes that have local storage for VM disks.
-    nodes_with_local_storage: BTreeSet<String>,
+    nodes_with_local_storage: Interner<String>,
     /// Whether any storage for VM disks is shared.
     any_is_shared: bool,
 }

@@ -7,12 +7,13 @@
 //! 2. As a warning about its row, if no record is found.
 //! 3. In one warning for the table, if the row is in no mapped table.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
 use headroom_model::base::words::counted;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::{CheckKind, NoteResult, PlatformId};
 
 use crate::cells::mapped_table::{Entry, MappedTable};
@@ -251,7 +252,7 @@ pub(crate) fn flag(
     let platform = options.platform.or(inventory.named_platform).or(inventory.platform);
     let rule_tables = mapped_tables.iter().filter(|mapped| mapped.kind == RowKind::Rules);
     let described_rules = rule_tables.flat_map(MappedTable::entries);
-    let described_rules: BTreeSet<String> =
+    let described_rules: Interner<String> =
         described_rules.map(|rule| rule.text_or_empty(Column::Name)).collect();
     let mut vm_index = None;
     // A mapped table borrows the header of its source table, so the address identifies that table.
@@ -302,7 +303,7 @@ pub(crate) fn flag(
             continue;
         }
         // Rows are removed as they are handled. A value is empty if the warning does not show it.
-        let mut values_by_line: BTreeMap<usize, Vec<&str>> = BTreeMap::new();
+        let mut values_by_line: Lookup<usize, Vec<&str>> = Lookup::default();
         // In a list of devices, one that is not connected limits nothing.
         let state = table.header.find_key("devicenode").and(table.header.find_key("connected"));
         for row in table.rows.iter().filter(|row| !state.is_some_and(|at| is_no(row.cell(at)))) {
@@ -322,7 +323,7 @@ pub(crate) fn flag(
         let matching_tables =
             mapped_tables.iter().filter(|mapped| std::ptr::eq(mapped.header, &table.header));
         for entry in matching_tables.flat_map(MappedTable::entries) {
-            let Some(values) = values_by_line.remove(&entry.line()) else {
+            let Some(values) = values_by_line.swap_remove(&entry.line()) else {
                 continue;
             };
             for (device, lines) in &passthrough {
@@ -344,7 +345,7 @@ pub(crate) fn flag(
             }
         }
         // The cluster of the remaining rows is unknown.
-        if let Some(line) = values_by_line.keys().next() {
+        if let Some(line) = values_by_line.keys().min() {
             let (singular, plural) = warning.issue.text;
             let text = counted(values_by_line.len() as u64, singular, plural);
             let cause = format!("{}{text}, first in row {line}.", table.message_prefix());
@@ -365,7 +366,7 @@ fn ask_about_rules(
     let lookup = vm_index.get_or_insert_with(|| inventory.index_vms());
     // An expanded name is found by its line.
     let own = (0..).zip(&inventory.vms).filter(|(_, record)| record.table_number == mapped.number);
-    let by_line = BTreeMap::from_iter(own.map(|(vm, record)| (record.line, vm)));
+    let by_line = Lookup::from_iter(own.map(|(vm, record)| (record.line, vm)));
     let find =
         |entry: &Entry<'_>| by_line.get(&entry.line()).copied().or_else(|| entry.find_vm(lookup));
     let entries = mapped.entries().filter(|entry| (warning.applies)(entry.cell(index).trim()));
@@ -443,8 +444,8 @@ fn passthrough_lines(
     table: &Table<'_>,
     warning: &ColumnWarning,
     platform: Option<PlatformId>,
-) -> BTreeMap<&'static str, BTreeSet<usize>> {
-    let mut lines = BTreeMap::<_, BTreeSet<usize>>::new();
+) -> BTreeMap<&'static str, Interner<usize>> {
+    let mut lines = BTreeMap::<_, Interner<usize>>::new();
     if warning.keys != DEVICES {
         return lines;
     }

@@ -11,6 +11,7 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::units::excerpt;
 
@@ -47,7 +48,7 @@ impl Inventory {
         }
         let hosts = self.hosts.iter().map(|host| short_name(&host.host.name));
         let vms = self.vms.iter().map(|vm| short_name(&vm.vm.name));
-        let (hosts, vms): (BTreeSet<String>, BTreeSet<String>) = (hosts.collect(), vms.collect());
+        let (hosts, vms): (Interner<String>, Interner<String>) = (hosts.collect(), vms.collect());
         let names_other_machines = |row: &Row<'_>, index: usize| {
             values::split_names(row.cell(index)).iter().all(|name| {
                 // A name that occurs twice in the row is assumed to repeat the VM's own name.
@@ -86,11 +87,11 @@ impl Inventory {
             apart separate separated separately together never beside getrennt zusammen trennen auseinander nie \
             separe separes ensemble jamais junto juntos separado separados nunca";
         let hosts = self.hosts.iter().map(|host| short_name(&host.host.name));
-        let hosts: BTreeSet<String> = hosts.collect();
+        let hosts: Interner<String> = hosts.collect();
         let vms = self.vms.iter().map(|vm| short_name(&vm.vm.name));
         // Require a digit, because a name such as “mail” is also an ordinary word.
         let vms = vms.filter(|name| name.contains(|c: char| c.is_ascii_digit()));
-        let vms: BTreeSet<String> = vms.collect();
+        let vms: Interner<String> = vms.collect();
         let restricts_placement = |cell: &str| {
             let text = folded(cell);
             let words = text.split(|c: char| !(c.is_alphanumeric() || "-_".contains(c)));
@@ -138,7 +139,7 @@ impl Inventory {
         sources: &Sources,
     ) -> Vec<Inquiry> {
         let vms = self.vms.iter().map(|vm| short_name(&vm.vm.name));
-        let vms: BTreeSet<String> = vms.collect();
+        let vms: Interner<String> = vms.collect();
         let is_unread = |table: &&Table<'_>| {
             let is_imported =
                 matches!(table.recognized(), Recognized::As(_)) && table.header.has_memory();

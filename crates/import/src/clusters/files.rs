@@ -10,9 +10,10 @@
 //! `first_host` and `first_vm` are the inventory indexes from which records are affected. A table's
 //! *location* is its file and sheet.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use headroom_model::base::code;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::Power;
 
 use crate::cluster::ClusterName;
@@ -27,11 +28,11 @@ use crate::report::list_names;
 pub(crate) struct FileClusters {
     /// Maps the location of each table that lists a whole cluster to that of the first table with
     /// the same rows.
-    tables: BTreeMap<String, String>,
+    tables: Lookup<String, String>,
     /// The number of such tables, not counting copies.
     distinct_tables: usize,
     /// Files with a table of cluster nodes. Their other tables belong to the same cluster.
-    files: BTreeSet<String>,
+    files: Interner<String>,
 }
 
 /// Finds the tables whose format lists exactly one whole cluster.
@@ -45,7 +46,7 @@ pub(crate) fn find_file_clusters(tables: &[Table<'_>]) -> FileClusters {
         })
     };
     let mut originals: Vec<&Table<'_>> = Vec::new();
-    let mut original_locations = BTreeMap::new();
+    let mut original_locations = Lookup::default();
     for table in cluster_tables(RowKind::Hosts) {
         let original = originals.iter().copied().find(|original| is_copy(original, table));
         original_locations
@@ -55,7 +56,7 @@ pub(crate) fn find_file_clusters(tables: &[Table<'_>]) -> FileClusters {
         }
     }
     FileClusters {
-        distinct_tables: original_locations.values().collect::<BTreeSet<_>>().len(),
+        distinct_tables: original_locations.values().collect::<Interner<_>>().len(),
         tables: original_locations,
         files: cluster_tables(RowKind::HostFacts).map(|table| table.source.file.clone()).collect(),
     }
@@ -87,7 +88,7 @@ impl FileClusters {
 struct ClusterFiles<'t> {
     /// The name as it was first written.
     name: String,
-    files: BTreeSet<&'t str>,
+    files: Interner<&'t str>,
     host_count: u64,
 }
 
@@ -97,7 +98,7 @@ impl Inventory {
     pub(crate) fn separate_files(&mut self, tables: &[TableSpan]) {
         let shared_names = self.names_in_several_files(tables);
         let files = shared_names.iter().flat_map(|cluster| &cluster.files);
-        let files: BTreeSet<&str> = files.copied().collect();
+        let files: Interner<&str> = files.copied().collect();
         let affected_tables = tables.iter().filter(|table| files.contains(&*table.file));
         for table in affected_tables {
             let hosts = self.hosts.get_mut(table.hosts.clone());
@@ -126,7 +127,7 @@ impl Inventory {
 
     /// The cluster names to separate, each with the files that use it.
     fn names_in_several_files<'t>(&self, tables: &'t [TableSpan]) -> Vec<ClusterFiles<'t>> {
-        let files: BTreeSet<&str> = tables.iter().map(|table| &*table.file).collect();
+        let files: Interner<&str> = tables.iter().map(|table| &*table.file).collect();
         if files.len() < 2 {
             return Vec::new();
         }
@@ -141,7 +142,7 @@ impl Inventory {
             hosts.peek().is_some() && hosts.all(|files| files.contains(file))
         };
         let self_contained = files.into_iter().filter(|file| is_self_contained(file));
-        let self_contained: BTreeSet<&str> = self_contained.collect();
+        let self_contained: Interner<&str> = self_contained.collect();
         // A host that several files list is no evidence of separate clusters, and a cluster with a
         // source is already distinct.
         let is_in_one_file = |host: &&HostRecord| {
@@ -156,7 +157,7 @@ impl Inventory {
             for host in hosts.iter().filter(is_in_one_file) {
                 let new_entry = || ClusterFiles {
                     name: host.cluster.name.clone(),
-                    files: BTreeSet::new(),
+                    files: Interner::default(),
                     host_count: 0,
                 };
                 let cluster = clusters.entry(host.cluster.normalized());
@@ -174,8 +175,8 @@ impl Inventory {
     }
 
     /// The files that list each host, keyed by its short name and by its id.
-    fn files_by_host<'t>(&self, tables: &'t [TableSpan]) -> BTreeMap<String, BTreeSet<&'t str>> {
-        let mut files: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
+    fn files_by_host<'t>(&self, tables: &'t [TableSpan]) -> Lookup<String, Interner<&'t str>> {
+        let mut files: Lookup<String, Interner<&str>> = Lookup::default();
         for table in tables {
             let hosts = self.hosts.get(table.hosts.clone()).unwrap_or_default();
             for name in hosts.iter().flat_map(|host| [&host.host.name, &host.id]) {
@@ -193,7 +194,7 @@ impl Inventory {
         let vms = self.vms.get_mut(first_vm..).unwrap_or_default();
         let values = vms.iter().filter_map(|vm| vm.vm.current_hosts.first());
         let values: Vec<&String> = values.collect();
-        let distinct: BTreeSet<&&String> = values.iter().collect();
+        let distinct: Interner<&&String> = values.iter().collect();
         let first_has_value = vms.first().is_some_and(|vm| !vm.vm.current_hosts.is_empty());
         // A stopped VM may have no host.
         let is_gap = |vm: &VmRecord| {
@@ -281,7 +282,7 @@ impl Inventory {
 fn fill_down(rows: Vec<(&mut ClusterName, &String)>) -> Vec<String> {
     let values = rows.iter().map(|(cluster, _)| cluster.name.as_str());
     let values: Vec<&str> = values.filter(|name| !name.is_empty()).collect();
-    let distinct: BTreeSet<&str> = values.iter().copied().collect();
+    let distinct: Interner<&str> = values.iter().copied().collect();
     let first_has_value = rows.first().is_some_and(|(cluster, _)| !cluster.name.is_empty());
     let are_merged = first_has_value && distinct.len() == values.len() && values.len() < rows.len();
     if !are_merged {

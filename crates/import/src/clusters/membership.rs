@@ -19,7 +19,8 @@
 //! the VMs, which depend on their hosts. Finally, it drops unused clusters and sorts the others,
 //! which changes the indexes. The VMs of a dropped cluster get `NO_CLUSTER`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+use std::hash::Hash;
 
 use headroom_model::base::code;
 use headroom_model::base::{Interner, Lookup};
@@ -46,7 +47,7 @@ impl Inventory {
         let with_id =
             records().filter(|record| !record.id.is_empty() && is_unique(&record.cluster.name));
         let names = with_id.map(|record| (record.id.clone(), record.cluster.name.clone()));
-        let names: BTreeMap<String, String> = names.collect();
+        let names: Lookup<String, String> = names.collect();
         let host_clusters = self.hosts.iter_mut().chain(&mut self.unread_hosts);
         let host_clusters = host_clusters.map(|host| &mut host.cluster);
         let vm_clusters = self.vms.iter_mut().map(|vm| &mut vm.cluster);
@@ -67,7 +68,7 @@ impl Inventory {
         if self.hosts.is_empty() || self.hosts.iter().any(has_cluster_info) {
             return;
         }
-        let mut cluster_by_host: BTreeMap<String, Match<String>> = BTreeMap::new();
+        let mut cluster_by_host: Lookup<String, Match<String>> = Lookup::default();
         for vm in &self.vms {
             if let Some(host) = vm.vm.current_hosts.first() {
                 let name = vm.cluster.name.trim().to_lowercase();
@@ -97,7 +98,7 @@ impl Inventory {
             [("datacenter", |name| &name.datacenter), ("vCenter", |name| &name.source)];
         let has_multiple_values = |(_, part): &(&str, PartGetter)| {
             let names = self.hosts.iter().map(|host| part(&host.cluster).to_lowercase());
-            names.filter(|name| !name.is_empty()).collect::<BTreeSet<_>>().len() > 1
+            names.filter(|name| !name.is_empty()).collect::<Interner<_>>().len() > 1
         };
         let Some((label, part)) = parts.into_iter().find(has_multiple_values) else {
             return;
@@ -175,8 +176,8 @@ enum Match<T> {
 }
 
 /// Associates `value` with `key`. A second, different value makes the key ambiguous.
-fn record_match<K: Ord, T: Copy + PartialEq>(
-    matches: &mut BTreeMap<K, Match<T>>,
+fn record_match<K: Hash + Eq, T: Copy + PartialEq>(
+    matches: &mut Lookup<K, Match<T>>,
     key: K,
     value: T,
 ) {
@@ -192,9 +193,9 @@ struct ClusterFinder {
     /// The named clusters, by normalized name.
     by_name: Lookup<ClusterName, u32>,
     /// The cluster that each name refers to when its datacenter or source is omitted.
-    by_partial_name: BTreeMap<ClusterName, Match<u32>>,
+    by_partial_name: Lookup<ClusterName, Match<u32>>,
     /// The cluster of each standalone host.
-    standalone: BTreeMap<ClusterName, u32>,
+    standalone: Lookup<ClusterName, u32>,
     /// The shared cluster of all hosts and VMs that specify none.
     unnamed: Option<u32>,
 }
@@ -205,8 +206,8 @@ impl ClusterFinder {
         let mut finder = ClusterFinder {
             clusters: Vec::new(),
             by_name: Lookup::default(),
-            by_partial_name: BTreeMap::new(),
-            standalone: BTreeMap::new(),
+            by_partial_name: Lookup::default(),
+            standalone: Lookup::default(),
             unnamed: None,
         };
         let references = hosts.iter().map(|host| &host.cluster);
@@ -271,7 +272,7 @@ impl ClusterFinder {
 
     /// Returns the cluster index of each host.
     fn assign_hosts(&mut self, hosts: &[HostRecord], vms: &[VmRecord]) -> Vec<u32> {
-        let mut cluster_by_host: BTreeMap<String, Match<u32>> = BTreeMap::new();
+        let mut cluster_by_host: Lookup<String, Match<u32>> = Lookup::default();
         let references = vms.iter();
         let references = references.map(|vm| (&vm.cluster, vm.vm.current_hosts.first()));
         for (cluster, host) in references.collect::<Interner<_>>() {
@@ -324,7 +325,7 @@ impl ClusterFinder {
         vms: &[VmRecord],
     ) -> Vec<u32> {
         let host_index = HostClusterIndex::new(hosts, host_clusters);
-        let with_hosts: BTreeSet<u32> = host_clusters.iter().copied().collect();
+        let with_hosts: Interner<u32> = host_clusters.iter().copied().collect();
         let only_cluster = match with_hosts.len() {
             1 => with_hosts.first().copied(),
             _ => None,
@@ -352,10 +353,10 @@ impl ClusterFinder {
     fn find_aliases(
         &mut self,
         host_index: &HostClusterIndex,
-        with_hosts: &BTreeSet<u32>,
+        with_hosts: &Interner<u32>,
         vms: &[VmRecord],
-    ) -> BTreeMap<u32, u32> {
-        let mut matches: BTreeMap<u32, Match<u32>> = BTreeMap::new();
+    ) -> Lookup<u32, u32> {
+        let mut matches: Lookup<u32, Match<u32>> = Lookup::default();
         for vm in vms {
             let named = self.find_named(&vm.cluster);
             let without_hosts = named.filter(|cluster| !with_hosts.contains(cluster));
@@ -365,7 +366,9 @@ impl ClusterFinder {
                 record_match(&mut matches, cluster, host_cluster);
             }
         }
-        let mut aliases = BTreeMap::new();
+        // A cluster takes the name of its first alias, whatever the order of the VMs.
+        matches.sort_unstable_keys();
+        let mut aliases = Lookup::default();
         for (cluster, matched) in matches {
             if let Match::Unique(host_cluster) = matched {
                 self.prefer_name(cluster, host_cluster);
@@ -403,7 +406,7 @@ impl ClusterFinder {
         }
         let running = inventory.vms.iter().zip(vm_clusters);
         let running = running.filter(|(record, _)| record.vm.power == Power::Running);
-        let with_running_vms: BTreeSet<u32> = running.map(|(_, &cluster)| cluster).collect();
+        let with_running_vms: Interner<u32> = running.map(|(_, &cluster)| cluster).collect();
         let have_hosts = clusters.iter().any(|cluster| cluster.hosts > 0);
         // Drop clusters without hosts that have only templates or, if other clusters have hosts,
         // only stopped VMs.
@@ -426,7 +429,7 @@ impl ClusterFinder {
                 )
             })
         });
-        let mut new_indexes = BTreeMap::new();
+        let mut new_indexes = Lookup::default();
         for (new, &old) in (0..).zip(&order) {
             new_indexes.insert(old, new);
         }
@@ -445,7 +448,7 @@ fn assign_labels(mut clusters: Vec<Cluster>) -> Vec<Cluster> {
     // Depth 0 is the name, 1 adds the datacenter, and 2 the source. Depth 2 is used even if it is
     // not unique.
     for depth in 0..3 {
-        let mut counts: BTreeMap<String, u32> = BTreeMap::new();
+        let mut counts: Lookup<String, u32> = Lookup::default();
         for cluster in &clusters {
             *counts.entry(cluster.qualified_name(depth).to_lowercase()).or_default() += 1;
         }
@@ -461,12 +464,12 @@ fn assign_labels(mut clusters: Vec<Cluster>) -> Vec<Cluster> {
 
 /// The cluster of each host, keyed by a scope (see [`scope_keys`]) and its short name or id.
 struct HostClusterIndex {
-    clusters: BTreeMap<String, Match<u32>>,
+    clusters: Lookup<String, Match<u32>>,
 }
 
 impl HostClusterIndex {
     fn new(hosts: &[HostRecord], host_clusters: &[u32]) -> HostClusterIndex {
-        let mut clusters = BTreeMap::new();
+        let mut clusters = Lookup::default();
         for (host, &cluster) in hosts.iter().zip(host_clusters) {
             let names = [short_name(&host.host.name), short_name(&host.id)];
             for name in names.iter().filter(|name| !name.is_empty()) {

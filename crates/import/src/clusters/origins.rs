@@ -1,9 +1,8 @@
 //! Records facts and findings, and resolves the origin of each to its clusters.
 
-use std::collections::BTreeMap;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 
-use headroom_model::base::Interner;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::{AccessKind, ImportNote, InventoryDate, NoteResult, Plan};
 use headroom_model::update::Guess;
 
@@ -170,21 +169,21 @@ impl Inventory {
 struct OriginResolver<'a> {
     inventory: &'a Inventory,
     /// The clusters of the hosts with each short name or id.
-    by_host: BTreeMap<String, Vec<u32>>,
+    by_host: Lookup<String, Vec<u32>>,
     /// Cached results of `clusters_named`.
-    name_cache: BTreeMap<ClusterName, Vec<u32>>,
+    name_cache: Lookup<ClusterName, Vec<u32>>,
 }
 
 impl<'a> OriginResolver<'a> {
     fn new(inventory: &'a Inventory) -> OriginResolver<'a> {
-        let mut by_host: BTreeMap<String, Vec<u32>> = BTreeMap::new();
+        let mut by_host: Lookup<String, Vec<u32>> = Lookup::default();
         for (record, &cluster) in inventory.hosts.iter().zip(&inventory.clusters.host_clusters) {
             for name in [&record.host.name, &record.id] {
                 by_host.entry(short_name(name)).or_default().push(cluster);
             }
         }
-        by_host.remove("");
-        OriginResolver { inventory, by_host, name_cache: BTreeMap::new() }
+        by_host.swap_remove("");
+        OriginResolver { inventory, by_host, name_cache: Lookup::default() }
     }
 
     /// The clusters that a row may belong to; empty if that is unknown.

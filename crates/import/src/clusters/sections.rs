@@ -7,10 +7,10 @@
 //! Sections are formed by caption first, and by table order if that gives no valid clusters. If
 //! both fail, the records remain unchanged and only warnings are added.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use headroom_model::base::code;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::HostState;
 
 use crate::headers::column_header::folded;
@@ -56,7 +56,7 @@ impl Inventory {
                 self.set_missing_host(&table.host, table.vms.clone());
             }
         }
-        let mut hosts_by_file: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+        let mut hosts_by_file: Lookup<&str, Vec<usize>> = Lookup::default();
         for table in tables {
             hosts_by_file.entry(&table.file).or_default().extend(table.hosts.clone());
         }
@@ -238,8 +238,8 @@ impl Inventory {
                 && vms.all(|vm| vm.cluster.name.is_empty())
         });
         let names = self.names_of_hosts(sections);
-        let total: usize = names.iter().map(BTreeSet::len).sum();
-        let distinct: BTreeSet<&String> = names.iter().flatten().collect();
+        let total: usize = names.iter().map(Interner::len).sum();
+        let distinct: Interner<&String> = names.iter().flatten().collect();
         sections.len() > 1
             && !sections.iter().any(Section::is_cluster_subdivision)
             && are_large_enough_and_unnamed
@@ -249,7 +249,7 @@ impl Inventory {
     /// Whether a VM runs on a host of another section than its own.
     fn has_cross_section_vms(&self, sections: &[Section]) -> bool {
         let names = self.names_of_hosts(sections);
-        let is_elsewhere = |section: &Section, section_hosts: &BTreeSet<String>| {
+        let is_elsewhere = |section: &Section, section_hosts: &Interner<String>| {
             let vms = section.vms.iter().filter_map(|&index| self.vms.get(index));
             let mut current_hosts =
                 vms.flat_map(|vm| &vm.vm.current_hosts).map(|host| short_name(host));
@@ -262,7 +262,7 @@ impl Inventory {
     }
 
     /// The short host names of each section.
-    fn names_of_hosts(&self, sections: &[Section]) -> Vec<BTreeSet<String>> {
+    fn names_of_hosts(&self, sections: &[Section]) -> Vec<Interner<String>> {
         let names = |section: &Section| {
             let hosts = section.hosts.iter().filter_map(|&index| self.hosts.get(index));
             hosts.map(|host| short_name(&host.host.name)).collect()

@@ -1,7 +1,6 @@
 //! Compares the host column of each generic VM table with the hosts that other tables list.
 
-use std::collections::BTreeSet;
-
+use headroom_model::base::Interner;
 use headroom_model::model::short_name;
 
 use crate::headers::column_header::ColumnHeader;
@@ -12,7 +11,7 @@ use crate::values::names::name_stem;
 
 /// The stems of the listed hosts' names. A row with a count lists all hosts with its stem.
 #[derive(Debug, Default)]
-pub(crate) struct ListedHosts(BTreeSet<String>);
+pub(crate) struct ListedHosts(Interner<String>);
 
 impl ListedHosts {
     pub(crate) fn new(tables: &[Table<'_>]) -> ListedHosts {
@@ -21,7 +20,7 @@ impl ListedHosts {
     }
 
     /// Whether these cells name hosts. Without a host table, all do but a single word such as “any”.
-    pub(crate) fn are_named_in(&self, cells: &BTreeSet<&str>) -> bool {
+    pub(crate) fn are_named_in(&self, cells: &Interner<&str>) -> bool {
         if self.0.is_empty() {
             cells.len() > 1 || cells.iter().any(|cell| name_stem(cell) != cell.to_lowercase())
         } else {
@@ -36,8 +35,8 @@ impl ListedHosts {
         let cells = Vec::from_iter(cells.filter(|cell| !cell.is_empty()));
         let is_read_as_host = table.hosts_of_vms().contains(&cells.first()?.to_lowercase());
         let are_unique =
-            BTreeSet::from_iter(cells.iter().map(|cell| short_name(cell))).len() == cells.len();
-        let stems = BTreeSet::from_iter(cells.iter().map(|cell| name_stem(cell)));
+            Interner::from_iter(cells.iter().map(|cell| short_name(cell))).len() == cells.len();
+        let stems = Interner::from_iter(cells.iter().map(|cell| name_stem(cell)));
         let names_vms = |header| {
             [VM_NAMES, "name"].iter().any(|names| ColumnHeader::new(header).matches(names))
         };

@@ -9,13 +9,11 @@
 //! 3. Classify each table with the evidence from all remaining ones.
 //! 4. Split the tables that contain both hosts and VMs.
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::size_table::starts_with_digit;
 use headroom_model::base::words::counted;
+use headroom_model::base::{Interner, Lookup};
 
 use crate::decode::sheet::Row;
 use crate::formats;
@@ -38,7 +36,7 @@ pub(crate) fn classify_tables<'a>(
     mut tables: Vec<Table<'a>>,
     problems: &mut Problems,
 ) -> Vec<Table<'a>> {
-    let host_names: BTreeSet<String> = tables.iter().flat_map(Table::own_host_names).collect();
+    let host_names: Interner<String> = tables.iter().flat_map(Table::own_host_names).collect();
     for table in &mut tables {
         if let Some(index) = table.product_column(&host_names) {
             table.header = table.header.ignoring_column(index);
@@ -124,7 +122,7 @@ struct RowKindEvidence {
     has_host_table: bool,
     has_vm_table: bool,
     /// The lowercase names of the hosts on which VMs run.
-    referenced_hosts: BTreeSet<String>,
+    referenced_hosts: Interner<String>,
 }
 
 fn has_row_kind(kind: RowKind) -> impl Fn(&Table<'_>) -> bool {
@@ -237,17 +235,17 @@ impl Table<'_> {
             return false;
         };
         let cells = self.rows.iter().map(|row| row.cell(index).trim());
-        let mut seen = BTreeSet::new();
+        let mut seen = Interner::default();
         cells.filter(|cell| !cell.is_empty()).any(|cell| !seen.insert(cell))
     }
 
     /// The lowercase names of the hosts on which this table's VMs run.
-    pub(crate) fn hosts_of_vms(&self) -> BTreeSet<String> {
+    pub(crate) fn hosts_of_vms(&self) -> Interner<String> {
         self.values(RowKind::Vms, Column::CurrentHost)
     }
 
     /// The lowercase cells with this meaning, if the rows are of this kind.
-    pub(super) fn values(&self, kind: RowKind, meaning: Column) -> BTreeSet<String> {
+    pub(super) fn values(&self, kind: RowKind, meaning: Column) -> Interner<String> {
         let formats = formats::matching_formats(&self.header);
         let columns = match formats.iter().find(|format| format.rows == kind) {
             Some(format) => self.header.map_by_keys(format.rows, format.reads).0,
@@ -330,22 +328,22 @@ impl Table<'_> {
 
 impl Table<'_> {
     /// The lowercase names in a host table that has no other column for them.
-    fn own_host_names(&self) -> BTreeSet<String> {
+    fn own_host_names(&self) -> Interner<String> {
         let (Some(index), Some(first)) = (self.header.find_phrase("host"), self.rows.first())
         else {
-            return BTreeSet::new();
+            return Interner::default();
         };
         let is_only_name = self.header.recognize() == Recognized::As(RowKind::Hosts)
             && first.cells().take(index).all(|cell| cell.trim().is_empty() || is_amount(cell))
             && self.header.ignoring_column(index).recognize() == Recognized::No;
         let rows = self.rows.iter().filter(|_| is_only_name);
-        let names = BTreeSet::from_iter(rows.map(|row| row.cell(index).trim().to_lowercase()));
-        if names.len() == self.rows.len() { names } else { BTreeSet::new() }
+        let names = Interner::from_iter(rows.map(|row| row.cell(index).trim().to_lowercase()));
+        if names.len() == self.rows.len() { names } else { Interner::default() }
     }
 
     /// Finds a host column that contains product names (“VMware ESXi 8.0.2”) or yes/no values
     /// instead of host names. One of `host_names`, such as “pve”, is not a product.
-    fn product_column(&self, host_names: &BTreeSet<String>) -> Option<usize> {
+    fn product_column(&self, host_names: &Interner<String>) -> Option<usize> {
         let cells = |index: usize| self.rows.iter().map(move |row| row.cell(index).trim());
         let contains_products = |index: &usize| {
             let mut cells = cells(*index).filter(|cell| !cell.is_empty()).peekable();
@@ -397,7 +395,7 @@ fn split_off_hosts(table: Table<'_>) -> Vec<Table<'_>> {
     }) {
         return vec![table];
     }
-    let mut first_row_by_host: BTreeMap<String, Row<'_>> = BTreeMap::new();
+    let mut first_row_by_host: Lookup<String, Row<'_>> = Lookup::default();
     let mut host_rows = Vec::new();
     for row in &table.rows {
         let name = row.cell(name_column).trim().to_lowercase();

@@ -3,7 +3,9 @@
 //! Rows that name each other form a group. Any other column of this kind is not imported and causes a
 //! warning.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
+
+use headroom_model::base::Lookup;
 
 use crate::headers::columns::VM_NAMES;
 use crate::headers::header_row::{Recognized, RowKind};
@@ -30,7 +32,7 @@ impl Table<'_> {
             let groups = rows.map(|row| {
                 (row.cell(name_index).trim(), group_members(row.cell(name_index), row.cell(*index)))
             });
-            let groups: BTreeMap<&str, BTreeSet<String>> = groups.collect();
+            let groups: Lookup<&str, BTreeSet<String>> = groups.collect();
             let is_mutual = |group: &BTreeSet<String>| {
                 let mut members = group.iter();
                 members.all(|member| groups.get(member.as_str()) == Some(group))

@@ -3,8 +3,7 @@
 //! A response states the total number of entries, or links to the next page. Hosts or VMs are missing
 //! unless the other pages are imported too.
 
-use std::collections::BTreeSet;
-
+use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::base::words::counted;
 use headroom_model::units::excerpt;
@@ -159,7 +158,7 @@ pub(crate) fn report_missing(pages: &[Page], sheets: &[(&str, &Sheet)], problems
         // A page that is opened twice counts once.
         let first_row =
             |sheet: &Sheet| sheet.rows().nth(1).map(|row| row.cells().collect::<String>());
-        let mut seen: BTreeSet<_> = page_lists().map(|(_, sheet, _)| first_row(sheet)).collect();
+        let mut seen: Interner<_> = page_lists().map(|(_, sheet, _)| first_row(sheet)).collect();
         let other_pages = lists.iter().filter(|(_, sheet, kind)| {
             page_lists().any(|(.., page_kind)| page_kind == kind) && seen.insert(first_row(sheet))
         });

@@ -13,8 +13,7 @@
 //! value, but ignores a named platform whose vendor contradicts the next such level. At each level, a
 //! cluster's own hosts take precedence over the inventory.
 
-use std::collections::BTreeSet;
-
+use headroom_model::base::Interner;
 use headroom_model::model::PlatformId;
 
 use crate::headers::column_header::ColumnHeader;
@@ -104,8 +103,8 @@ pub(crate) fn detect(tables: &[Table<'_>], from_format: Option<PlatformId>) -> D
 /// The platforms that the tables mention, by level of evidence.
 #[derive(Default)]
 struct Mentions {
-    named: BTreeSet<PlatformId>,
-    likely: BTreeSet<PlatformId>,
+    named: Interner<PlatformId>,
+    likely: Interner<PlatformId>,
 }
 
 impl Mentions {

@@ -5,8 +5,7 @@
 //!
 //! The summary has the columns “p95 …” and “peak …”, from which `transforms::physical` sizes VMs.
 
-use std::collections::{BTreeMap, BTreeSet};
-
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::units::read_decimal;
 
 use crate::decode::sheet::{Row, Sheet};
@@ -232,14 +231,14 @@ fn summarize_timestamped_rows(sheet: &Sheet) -> Option<Sheet> {
         .filter(|index| !time_columns.contains(index) && !usage_columns.contains(index));
     let constant_columns: Vec<usize> = constant_columns.collect();
     let rows: Vec<Row<'_>> = rows.collect();
-    let distinct_names: BTreeSet<&str> =
+    let distinct_names: Interner<&str> =
         rows.iter().map(|row| row.cell(name_column).trim()).collect();
     // If no name repeats, this is an ordinary host table with a date column.
     if usage_columns.is_empty() || distinct_names.len() >= rows.len() {
         return None;
     }
     let mut servers: Vec<Server<'_>> = Vec::new();
-    let mut server_indices = BTreeMap::new();
+    let mut server_indices = Lookup::default();
     for row in &rows {
         let server_name = row.cell(name_column).trim();
         let server_index = *server_indices.entry(server_name).or_insert_with(|| {

@@ -11,6 +11,7 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::sorting::sort_by_key;
@@ -84,7 +85,7 @@ pub(crate) fn find_unrecognized_flags(
         cell.chars().all(char::is_alphabetic) && cell.chars().count() <= MAX_WORD_CHARS
     };
     let flag_columns = rejected.iter().filter(|(column, index)| {
-        let words: BTreeSet<&str> = cells(*index).collect();
+        let words: Interner<&str> = cells(*index).collect();
         let is_flag = matches!(column, Column::Maintenance | Column::Enabled | Column::Live);
         is_flag && words.len() == 2 && words.into_iter().all(is_word)
     });
@@ -279,7 +280,7 @@ pub(crate) fn possible_clusters(table: &Table<'_>, mapping: &[(Column, usize)]) 
     let forms_groups = |index: &usize| {
         let cells = table.rows.iter().map(|row| row.cell(*index).trim());
         let cells: Vec<&str> = cells.filter(|cell| !cell.is_empty()).collect();
-        let names: BTreeSet<&str> = cells.iter().copied().collect();
+        let names: Interner<&str> = cells.iter().copied().collect();
         names.len() > 1 && names.len() < cells.len()
     };
     let indexes = table.header.indexes_where(|header| header.is_one_of(KEYWORDS));
@@ -390,7 +391,7 @@ fn find_cluster_column(table: &Table<'_>, mapping: &[(Column, usize)]) -> Option
     let has_shared_names = |index: &usize| {
         let cells = table.rows.iter().map(|row| row.cell(*index).trim());
         let cells: Vec<&str> = cells.filter(|cell| !cell.is_empty()).collect();
-        let names: BTreeSet<&&str> = cells.iter().collect();
+        let names: Interner<&&str> = cells.iter().collect();
         let is_name = |cell: &&&str| !values::is_amount(cell) && states::parse_bool(cell).is_err();
         names.len() < cells.len() && names.iter().all(is_name)
     };
@@ -499,7 +500,7 @@ fn remap_french_count(table: &Table<'_>, mapping: &mut Vec<(Column, usize)>) {
 /// no.
 fn remap_pinned_hosts(table: &Table<'_>, mapping: &mut [(Column, usize)]) {
     let hosts = table.hosts_of_vms();
-    let hosts: BTreeSet<String> = hosts.iter().map(|host| short_name(host)).collect();
+    let hosts: Interner<String> = hosts.iter().map(|host| short_name(host)).collect();
     let is_host = |name: &String| hosts.contains(&short_name(name));
     let columns = mapping.iter_mut();
     for (column, index) in columns.filter(|(column, _)| *column == Column::HostBound) {
@@ -528,7 +529,7 @@ pub(crate) fn preview_columns(
 /// Ignores a “Guest” column with repeated values if “Name” is unique. It is the operating system.
 fn prefer_unique_names(table: &Table<'_>, mapping: &mut Vec<(Column, usize)>) {
     let is_unique = |index: usize| {
-        let names: BTreeSet<&str> = table.rows.iter().map(|row| row.cell(index).trim()).collect();
+        let names: Interner<&str> = table.rows.iter().map(|row| row.cell(index).trim()).collect();
         names.len() == table.rows.len()
     };
     let find = |name: &str| table.header.raw().position(|header| compact(header) == name);

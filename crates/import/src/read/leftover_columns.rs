@@ -4,8 +4,7 @@
 //!
 //! Only the rows that became hosts or VMs are evidence, so a row of totals is not.
 
-use std::collections::BTreeSet;
-
+use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::base::name_count::count_in_remark;
 use headroom_model::units::excerpt;
@@ -45,7 +44,7 @@ impl Inventory {
     ) -> Vec<&'a str> {
         let hosts = self.hosts.iter().skip(first_host).map(|record| record.line);
         let vms = self.vms.iter().skip(first_vm).map(|record| record.line);
-        let lines: BTreeSet<usize> = hosts.chain(vms).collect();
+        let lines: Interner<usize> = hosts.chain(vms).collect();
         let entries = mapped.entries().filter(|entry| lines.contains(&entry.line())).collect();
         let rows = ReadRows { mapped, entries };
         self.report_empty_counts(table, &rows);
@@ -203,7 +202,7 @@ impl ReadRows<'_> {
             self.mapped.index_of(column).is_some_and(|index| self.cells(index).next().is_some())
         };
         let has_ids = |(index, header): (usize, &ColumnHeader)| {
-            let ids: BTreeSet<&str> = self.cells(index).collect();
+            let ids: Interner<&str> = self.cells(index).collect();
             IDENTIFIER.is_in(&header.raw)
                 && ids.len() == self.entries.len()
                 && !is_numbering(&self.numbers(index), header)

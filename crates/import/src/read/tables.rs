@@ -9,8 +9,7 @@
 //! The variables `first_*` and `mark` record the end of a list before a step, to identify the
 //! records and problems that the step adds.
 
-use std::collections::BTreeSet;
-
+use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::base::problem::{Code, Problem, Severity};
 use headroom_model::units::excerpt;
@@ -351,7 +350,7 @@ fn has_only_host_states(mapped: &MappedTable<'_>) -> bool {
     let has = |columns: &[Column]| columns.iter().any(|&column| mapped.has(column));
     let names = || mapped.entries().filter_map(|entry| entry.text(Column::Name));
     // Repeated names suggest components such as adapters, whose states are not those of the host.
-    let names_are_unique = names().collect::<BTreeSet<_>>().len() == names().count();
+    let names_are_unique = names().collect::<Interner<_>>().len() == names().count();
     has(&STATES) && !has(&SIZES) && names_are_unique
 }
 

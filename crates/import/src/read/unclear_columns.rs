@@ -1,7 +1,6 @@
 //! Asks about the columns that are recognized or nearly so, but whose effect on the result is unclear.
 
-use std::collections::BTreeSet;
-
+use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::units::{Mark, Memory, excerpt};
 
@@ -163,7 +162,7 @@ impl Inventory {
         options: &Options,
     ) {
         let lines =
-            BTreeSet::from_iter(self.hosts.iter().skip(first_host).map(|record| record.line));
+            Interner::from_iter(self.hosts.iter().skip(first_host).map(|record| record.line));
         let entries =
             Vec::from_iter(mapped.entries().filter(|entry| lines.contains(&entry.line())));
         for column in [Column::MaxVms, Column::ReservedCores] {
@@ -171,7 +170,7 @@ impl Inventory {
             let read = |entry: &Entry<'_>| {
                 entry.optional(column, values::parse_count_cell, &mut self.problems)
             };
-            let limits = BTreeSet::from_iter(
+            let limits = Interner::from_iter(
                 entries.iter().map(read).map(|limit| limit.filter(|limit| *limit > 0)),
             );
             match Vec::from_iter(limits)[..] {

@@ -4,9 +4,8 @@
 //! size, as in a table with a row for each IP address. A generic table could also mean disks of equal
 //! size, so its storage check is then unconfirmed.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use headroom_model::base::code;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::{CheckKind, NoteResult};
 use headroom_model::units::DiskSpace;
 
@@ -31,11 +30,11 @@ const DISK_NAME_KEYS: &str =
     "disk diskname disklabel diskid diskkey diskpath harddisk vmdk vhdpath";
 
 /// The cells that identify the disk of each row, by table number and line.
-pub(super) struct DiskNames<'a>(BTreeMap<(usize, usize), Vec<&'a str>>);
+pub(super) struct DiskNames<'a>(Lookup<(usize, usize), Vec<&'a str>>);
 
 impl<'a> DiskNames<'a> {
     pub(super) fn new(tables: &'a [MappedTable<'_>]) -> DiskNames<'a> {
-        let mut names = BTreeMap::new();
+        let mut names = Lookup::default();
         for table in tables.iter().filter(|table| table.kind == RowKind::Vms) {
             let columns =
                 table.header.indexes_where(|header| is_one_of(&header.key, DISK_NAME_KEYS));
@@ -53,7 +52,7 @@ pub(super) fn add_disks(first: &mut VmRecord, later: &[VmRecord], names: &DiskNa
     let rows = std::iter::once(&*first).chain(later);
     let mut rows: Vec<&VmRecord> = rows.filter(|row| row.vm.disk.is_some()).collect();
     let disks = rows.iter().map(|row| (row.vm.disk, names.0.get(&(row.table_number, row.line))));
-    let repeats_size = rows.len() > 1 && disks.collect::<BTreeSet<_>>().len() == 1;
+    let repeats_size = rows.len() > 1 && disks.collect::<Interner<_>>().len() == 1;
     if repeats_size {
         rows.truncate(1);
     }

@@ -5,8 +5,8 @@
 //! is part of their key. A *short name* is a lowercase host name without its domain.
 
 use std::cell::LazyCell;
-use std::collections::BTreeMap;
 
+use headroom_model::base::Lookup;
 use headroom_model::base::code;
 use headroom_model::base::words::counted;
 use headroom_model::model::{HostGroup, VmGroup};
@@ -139,8 +139,8 @@ impl Inventory {
     /// Merges the rows that one table has for the same VM.
     fn merge_duplicate_vms(&mut self, tables: &[MappedTable<'_>]) {
         // The duplicates of each VM, by its index in `vms`.
-        let mut later_rows: BTreeMap<usize, Vec<VmRecord>> = BTreeMap::new();
-        let mut first_index_by_key: BTreeMap<(usize, String), usize> = BTreeMap::new();
+        let mut later_rows: Lookup<usize, Vec<VmRecord>> = Lookup::default();
+        let mut first_index_by_key: Lookup<(usize, String), usize> = Lookup::default();
         let mut vms: Vec<VmRecord> = Vec::with_capacity(self.vms.len());
         for vm in std::mem::take(&mut self.vms) {
             let key = (
@@ -169,7 +169,7 @@ impl Inventory {
     /// Completes the cluster of a host from another table that names it more fully.
     fn complete_cluster_names(&mut self) {
         // The most specific cluster names that occur with each short host name.
-        let mut clusters: BTreeMap<String, Vec<ClusterName>> = BTreeMap::new();
+        let mut clusters: Lookup<String, Vec<ClusterName>> = Lookup::default();
         for host in self.hosts.iter().filter(|host| !host.cluster.name.is_empty()) {
             let existing = clusters.entry(short_name(&host.host.name)).or_default();
             if !existing.iter().any(|full| is_part_of(&host.cluster, full)) {
@@ -193,7 +193,7 @@ impl Inventory {
 
     /// Merges duplicate hosts, and returns a description of each conflict.
     fn merge_duplicate_hosts(&mut self) -> Vec<String> {
-        let mut indices_by_key: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+        let mut indices_by_key: Lookup<String, Vec<usize>> = Lookup::default();
         let mut hosts: Vec<HostRecord> = Vec::with_capacity(self.hosts.len());
         let mut conflicts = Vec::new();
         self.complete_cluster_names();

@@ -4,9 +4,9 @@
 //! the same unit, and the current placement obeys the counts. Otherwise the VM is limited to the hosts that have any
 //! GPU, and the rules stay unconfirmed. In both cases, a VM needs the model that it has now.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use headroom_model::base::Lookup;
 use headroom_model::base::code;
 use headroom_model::model::bounds::MAX_HOSTS;
 use headroom_model::model::{AccessKind, AccessLimits, Power, member_name};
@@ -95,7 +95,7 @@ fn unit(table: &MappedTable<'_>) -> Option<Unit> {
 /// The GPUs in the rows of some tables, by the number of the table and the line.
 fn read_rows<'a>(
     tables: impl Iterator<Item = &'a MappedTable<'a>>,
-) -> BTreeMap<(usize, usize), Gpus> {
+) -> Lookup<(usize, usize), Gpus> {
     let entries = tables.flat_map(MappedTable::entries);
     entries.map(|entry| ((entry.table().number, entry.line()), Gpus::read(&entry))).collect()
 }

@@ -3,11 +3,12 @@
 //! A supplementary table adds values, such as HA states or fault domains, to existing records and
 //! creates none. VMs match by ID or name. Hosts match by name without the domain.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::words::counted;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::PlatformId;
 
 use crate::cells::mapped_table::{Entry, MappedTable};
@@ -213,7 +214,7 @@ impl Inventory {
 
     /// Adds each row's values to the first host with that short name, and reports unknown nodes.
     fn join_host_table(&mut self, table: &MappedTable<'_>, steps: &mut RowProgress<'_, '_>) {
-        let mut host_indices: BTreeMap<String, u32> = BTreeMap::new();
+        let mut host_indices: Lookup<String, u32> = Lookup::default();
         for (index, record) in (0..).zip(&self.hosts) {
             host_indices.entry(short_name(&record.host.name)).or_insert(index);
         }
@@ -248,10 +249,10 @@ impl Inventory {
         let nodes = tables.filter(|table| table.has_node_states());
         let nodes = nodes.flat_map(MappedTable::entries);
         let nodes = nodes.map(|entry| short_name(&entry.text_or_empty(Column::Name)));
-        let nodes: BTreeSet<String> = nodes.collect();
+        let nodes: Interner<String> = nodes.collect();
         let is_node = |host: &&HostRecord| nodes.contains(&short_name(&host.host.name));
         let members = self.hosts.iter().filter(is_node);
-        let clusters: BTreeSet<ClusterName> =
+        let clusters: Interner<ClusterName> =
             members.map(|host| host.cluster.normalized()).collect();
         for host in &mut self.hosts {
             let cluster_has_node_table = clusters.contains(&host.cluster.normalized());

@@ -3,8 +3,6 @@
 //! Without a host table, these are the plan's hosts, and the user enters their size. With a host table,
 //! they are added only on request. An offline node is always added, because it keeps its quorum vote.
 
-use std::collections::BTreeSet;
-
 use headroom_document::limits;
 use headroom_model::base::Interner;
 use headroom_model::model::{HostGroup, HostState};
@@ -32,7 +30,7 @@ impl Inventory {
     pub(crate) fn resolve_clusters(&mut self) {
         let host_count = self.hosts.len();
         let names = self.hosts.iter().map(|host| short_name(&host.host.name));
-        let names: BTreeSet<String> = names.collect();
+        let names: Interner<String> = names.collect();
         let skipped = std::mem::take(&mut self.unread_hosts).into_iter();
         let skipped = skipped.filter(|host| !names.contains(&short_name(&host.host.name)));
         self.hosts.extend(skipped);
@@ -129,15 +127,15 @@ impl From<ReferencedHost> for HostRecord {
 /// cluster name.
 struct KnownHosts {
     /// Keys with the most specific scope of each host.
-    by_full_scope: BTreeSet<String>,
+    by_full_scope: Interner<String>,
     /// Keys with every scope of each host.
-    by_any_scope: BTreeSet<String>,
+    by_any_scope: Interner<String>,
 }
 
 impl KnownHosts {
     fn new(hosts: &[HostRecord]) -> KnownHosts {
         let mut known_hosts =
-            KnownHosts { by_full_scope: BTreeSet::new(), by_any_scope: BTreeSet::new() };
+            KnownHosts { by_full_scope: Interner::default(), by_any_scope: Interner::default() };
         for record in hosts {
             for name in [&record.host.name, &record.id] {
                 known_hosts.add(&name.trim().to_lowercase(), &record.cluster);

@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use headroom_model::base::code;
 use headroom_model::base::words::counted;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::{HostGroup, Numbering, Plan, VmGroup};
 use headroom_model::units::{Mark, Memory, TwoReadings, excerpt};
 use headroom_model::update::Guess;
@@ -85,8 +86,7 @@ impl Inventory {
         if !self.vms.is_empty() || self.hosts.is_empty() {
             return;
         }
-        let peaks: BTreeMap<String, PeakUsage> =
-            server_tables(tables).flat_map(read_peaks).collect();
+        let peaks: Lookup<String, PeakUsage> = server_tables(tables).flat_map(read_peaks).collect();
         let measured_peak =
             |server: &HostRecord| peaks.get(&short_name(&server.host.name)).copied();
         // “Max. memory” may be the installed maximum, because real usage is not 100% everywhere.
@@ -165,17 +165,13 @@ impl Inventory {
     }
 
     /// Withdraws the warnings that assumed that the rows are hosts and their usage is ignored.
-    fn withdraw_host_warnings(
-        &mut self,
-        tables: &[Table<'_>],
-        peaks: &BTreeMap<String, PeakUsage>,
-    ) {
+    fn withdraw_host_warnings(&mut self, tables: &[Table<'_>], peaks: &Lookup<String, PeakUsage>) {
         self.problems.withdraw(&[code::DOUBTFUL_HOST, code::IGNORED_COLUMNS]);
         self.questions.withdraw(Subject::Hosts);
         self.possible_totals.clear();
         let is_sized = |host: &HostGroup| host.memory > Memory::ZERO && host.cores > 0;
         let sized = self.hosts.iter().filter(|server| is_sized(&server.host));
-        let sized: BTreeSet<String> = sized.map(|server| short_name(&server.host.name)).collect();
+        let sized: Interner<String> = sized.map(|server| short_name(&server.host.name)).collect();
         let are_servers = |table: &Table<'_>| table.recognized() == Recognized::As(RowKind::Hosts);
         if tables.iter().all(are_servers) && peaks.keys().all(|name| sized.contains(name)) {
             // The usage table needs no size columns, because another table has them.

@@ -8,13 +8,12 @@
 //!
 //! Several names in another column are never expanded. They raise a question if the row has a role.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::base::form_text::MemoryOwner;
 use headroom_model::base::name_count::count_in_name;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::{HostGroup, member_name};
 
 use crate::cells::mapped_table::MappedTable;
@@ -62,7 +61,8 @@ impl Inventory {
     pub(crate) fn handle_ranges(&mut self, tables: &[MappedTable<'_>], options: &Options) {
         let expand = options.expand_ranges;
         // The (table number, line) of each generic row without a count, and of those with a power state and a host.
-        let (mut rows_without_count, mut rows_with_power) = (BTreeSet::new(), BTreeSet::new());
+        let (mut rows_without_count, mut rows_with_power) =
+            (Interner::default(), Interner::default());
         for table in tables.iter().filter(|table| table.format.is_empty()) {
             let hosts = table.entries().filter_map(|row| row.text(Column::CurrentHost));
             let has_hosts = self.listed_hosts.are_named_in(&hosts.collect());
@@ -74,7 +74,7 @@ impl Inventory {
         }
         let referenced_hosts = self.vms.iter().flat_map(|vm| &vm.vm.current_hosts);
         let referenced_hosts = referenced_hosts.collect::<Interner<_>>().into_iter();
-        let referenced_hosts: BTreeSet<String> =
+        let referenced_hosts: Interner<String> =
             referenced_hosts.map(|host| host.trim().to_lowercase()).collect();
         let is_referenced =
             |host: &HostGroup| referenced_hosts.contains(&host.name.trim().to_lowercase());
@@ -89,7 +89,7 @@ impl Inventory {
         };
         let single_host_tables =
             self.hosts.iter().filter(proves_single_hosts).map(|record| record.table_number);
-        let single_host_tables: BTreeSet<usize> = single_host_tables.collect();
+        let single_host_tables: Interner<usize> = single_host_tables.collect();
         let hosts = self
             .hosts
             .iter_mut()
@@ -100,7 +100,7 @@ impl Inventory {
                 || !rows_without_count.contains(&(record.table_number, record.line));
             (!record.is_from_tool && !is_exact).then(|| parse_pattern(&record.host.name))?
         };
-        let mut stems: BTreeMap<String, usize> = BTreeMap::new();
+        let mut stems: Lookup<String, usize> = Lookup::default();
         for record in self.vms.iter().filter(|_| !rows_without_count.is_empty()) {
             *stems.entry(without_number(&record.vm.name).to_owned()).or_default() += 1;
         }
@@ -150,7 +150,7 @@ impl Inventory {
     ) {
         let hosts = self.hosts.iter().map(|record| &record.host.name);
         let machines = hosts.chain(self.vms.iter().map(|record| &record.vm.name));
-        let machines = BTreeSet::from_iter(machines.map(|name| name.to_lowercase()));
+        let machines = Interner::from_iter(machines.map(|name| name.to_lowercase()));
         for (index, _) in table.header.columns().enumerate() {
             let cells = member_cells(table, index, &machines);
             let has_members = |record: &VmRecord| {
@@ -192,8 +192,8 @@ fn lists_roles(table: &MappedTable<'_>) -> bool {
 fn member_cells<'a>(
     table: &'a MappedTable<'_>,
     index: usize,
-    machines: &BTreeSet<String>,
-) -> BTreeMap<usize, &'a str> {
+    machines: &Interner<String>,
+) -> Lookup<usize, &'a str> {
     /// A longer column is judged by its start.
     const MAX_NAMES: usize = 10_000;
     let is_other = table.meanings(index).all(|column| column == Column::Name)
@@ -201,7 +201,7 @@ fn member_cells<'a>(
     let is_about_names = table.header.columns().nth(index).is_some_and(|header| {
         header.has_part("name") || header.matches("name, vm count, host count")
     });
-    let (mut cells, mut members, mut others) = (BTreeMap::new(), Vec::new(), Vec::new());
+    let (mut cells, mut members, mut others) = (Lookup::default(), Vec::new(), Vec::new());
     for row in table.entries().filter(|row| is_other && !means_none(row.cell(index))) {
         let (own, cell) = (row.text(Column::Name).unwrap_or_default(), row.cell(index));
         let is_role = own.contains(' ') || !own.ends_with(|c: char| c.is_ascii_digit());
@@ -222,7 +222,7 @@ fn member_cells<'a>(
     }
     let single_cells = table.entries().map(|row| row.cell(index));
     let others = others.iter().map(String::as_str).chain(single_cells);
-    let mut seen = BTreeSet::from_iter(others.map(str::to_lowercase));
+    let mut seen = Interner::from_iter(others.map(str::to_lowercase));
     let mut members = members.iter().map(|name| name.to_lowercase());
     if !members.all(|name| !machines.contains(&name) && seen.insert(name)) {
         cells.clear();

@@ -8,10 +8,9 @@
 //! is then parsed into a [`RuleEffect`] and applied to its members. VMs are looked up by the keys
 //! of `Inventory::index_vms`, in which an ID has the prefix `id `.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::{PlacementRule, RuleKind};
 use headroom_model::units::excerpt;
 
@@ -35,8 +34,8 @@ pub(crate) enum RuleEffect {
 }
 
 /// References that occur in several clusters, and are therefore ambiguous in a rule.
-fn ambiguous_ids(vms: &[VmRecord]) -> BTreeSet<String> {
-    let mut seen = BTreeSet::new();
+fn ambiguous_ids(vms: &[VmRecord]) -> Interner<String> {
+    let mut seen = Interner::default();
     let ids = vms.iter().map(|record| record.id.as_str());
     let repeated = ids.filter(|id| !id.is_empty() && !seen.insert(*id));
     repeated.map(|id| format!("id {id}")).collect()
@@ -55,7 +54,7 @@ pub(crate) fn apply_tables(inventory: &mut Inventory, tables: Vec<&MappedTable<'
     let groups: Vec<(String, RuleEffect)> =
         groups.map(|entry| (entry.text_or_empty(Column::Name), host_affinity(&entry))).collect();
     // Reversed, so that the first group with a name wins.
-    let by_name: BTreeMap<&str, &RuleEffect> =
+    let by_name: Lookup<&str, &RuleEffect> =
         groups.iter().rev().map(|(name, effect)| (name.as_str(), effect)).collect();
     let has_rule_tables = !rules.is_empty();
     let ambiguous = ambiguous_ids(vms);

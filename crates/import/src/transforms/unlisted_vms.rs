@@ -4,6 +4,7 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::model::Power;
 
@@ -63,7 +64,7 @@ impl Inventory {
         }
         if !unlisted.is_empty() {
             let names = self.vms.iter().map(|record| &record.vm.name).chain(&self.unread_vms);
-            let names: BTreeSet<String> = names.map(|name| name.to_lowercase()).collect();
+            let names: Interner<String> = names.map(|name| name.to_lowercase()).collect();
             unlisted.retain(|vm| !names.contains(&vm.name.to_lowercase()));
         }
         self.unlisted_vms = unlisted;

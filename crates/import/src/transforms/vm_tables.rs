@@ -7,9 +7,8 @@
 //! disagree, the VM gets the larger size, counts as running or protected if either row specifies
 //! that, and is flagged with [`CONFLICT`].
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use headroom_model::base::code;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::{CheckKind, NoteResult, Power, VmGroup};
 
 use super::duplicates::is_part_of;
@@ -42,13 +41,13 @@ const CONFLICT: Issue = Issue {
 #[derive(Default)]
 struct VmMatcher {
     /// The short name of each host by its id.
-    host_names: BTreeMap<String, String>,
+    host_names: Lookup<String, String>,
     /// The lowercase VM names, by table number.
-    names: BTreeMap<usize, BTreeSet<String>>,
+    names: Lookup<usize, Interner<String>>,
     /// The (table number, short name) of each host on which a table places a VM.
-    hosts: BTreeSet<(usize, String)>,
+    hosts: Interner<(usize, String)>,
     /// Cached results of `overlap`, by pair of table numbers.
-    overlaps: BTreeMap<(usize, usize), bool>,
+    overlaps: Lookup<(usize, usize), bool>,
 }
 
 impl VmMatcher {
@@ -119,7 +118,7 @@ impl Inventory {
         if self.vms.windows(2).all(|pair| pair[0].table_number == pair[1].table_number) {
             return;
         }
-        let mapped_tables: BTreeMap<usize, &MappedTable<'_>> =
+        let mapped_tables: Lookup<usize, &MappedTable<'_>> =
             mapped_tables.iter().map(|table| (table.number, table)).collect();
         let have_column = |tables: &[usize], columns: &[Column]| {
             let mut tables = tables.iter().filter_map(|number| mapped_tables.get(number));
@@ -135,7 +134,7 @@ impl Inventory {
             (row.id.is_empty(), !row.is_from_tool)
         });
         // For each name, the index of each VM and the tables that list it.
-        let mut namesakes: BTreeMap<String, Vec<(usize, Vec<usize>)>> = BTreeMap::new();
+        let mut namesakes: Lookup<String, Vec<(usize, Vec<usize>)>> = Lookup::default();
         for mut row in rows {
             let candidates = namesakes.entry(row.vm.name.to_lowercase()).or_default();
             // Each match has both rows' hosts (if both are known), the VM's index and its tables.

@@ -1,8 +1,7 @@
 //! Applies CloudStack's host tags and service offerings.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use headroom_model::base::code;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::{AccessKind, CheckKind, ImportNote, PlatformId};
 
 use super::Vendor;
@@ -43,7 +42,7 @@ const TAG_RULE: Issue = Issue {
     action: "Enter the possible owners of the VMs that the rule affects.",
 };
 
-fn host_tags(entry: &Entry<'_>) -> BTreeSet<String> {
+fn host_tags(entry: &Entry<'_>) -> Interner<String> {
     let tags = entry.field("hosttags").unwrap_or_default().split(',');
     let tags = tags.map(|tag| tag.trim().to_lowercase());
     tags.filter(|tag| !tag.is_empty()).collect()
@@ -53,11 +52,11 @@ fn host_tags(entry: &Entry<'_>) -> BTreeSet<String> {
 fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     super::set_platform(inventory, tables, FORMATS, PlatformId::CloudStack);
     let offerings = super::rows(tables, OFFERINGS);
-    let offerings: BTreeMap<String, Entry<'_>> =
+    let offerings: Lookup<String, Entry<'_>> =
         offerings.map(|offering| (offering.text_or_empty(Id), offering)).collect();
     // The name and tags of each host, by cluster.
-    let mut clusters: BTreeMap<String, Vec<(String, BTreeSet<String>)>> = BTreeMap::new();
-    let mut cluster_of = BTreeMap::new();
+    let mut clusters: Lookup<String, Vec<(String, Interner<String>)>> = Lookup::default();
+    let mut cluster_of = Lookup::default();
     for host in super::rows(tables, HOSTS) {
         let cluster = host.field("clusterid, clustername").unwrap_or_default().to_owned();
         cluster_of.extend([Id, Name].map(|column| (host.text_or_empty(column), cluster.clone())));

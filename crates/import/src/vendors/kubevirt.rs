@@ -13,10 +13,11 @@ mod pods;
 mod requests;
 mod roles;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::{
     CheckKind, HostState, ImportNote, InventoryDate, NoteResult, PlatformId, VmOverhead,
 };
@@ -118,7 +119,7 @@ fn nodes_by_cluster<'l>(tables: &'l [MappedTable<'_>]) -> BTreeMap<&'l str, Vec<
 pub(crate) fn add_bare_instances(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     let key = |entry: &Entry<'_>| (entry.table().cluster.clone(), vm_id(entry));
     let seen = super::rows(tables, VMS).chain(super::rows(tables, INSTANCES));
-    let mut seen: BTreeSet<_> = seen.map(|entry| key(&entry)).collect();
+    let mut seen: Interner<_> = seen.map(|entry| key(&entry)).collect();
     for entry in super::rows(tables, INSTANCES_OF_VMS).filter(|entry| seen.insert(key(entry))) {
         // The problems added after this mark are attributed to this row below.
         let mark = inventory.problems.mark();
@@ -139,7 +140,7 @@ pub(crate) fn add_bare_instances(inventory: &mut Inventory, tables: &[MappedTabl
 /// Applies the settings that depend on several tables.
 fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     super::set_platform(inventory, tables, FORMATS, PlatformId::KubeVirt);
-    let vm_ids: BTreeSet<String> = super::rows(tables, VMS).map(|entry| vm_id(&entry)).collect();
+    let vm_ids: Interner<String> = super::rows(tables, VMS).map(|entry| vm_id(&entry)).collect();
     inventory.edit_vms(instances(tables), |entry, record| {
         // Only an owner, such as a VirtualMachine or a replica set, starts an instance again.
         let shows_owners = !vm_ids.is_empty() || entry.table().header.has_key(OWNERS);
@@ -216,20 +217,20 @@ fn apply_huge_pages(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
         "spectemplatespecdomainmemoryhugepagespagesize, specdomainmemoryhugepagespagesize";
     // For each cluster, the page size of each VM, which is empty for ordinary memory. An instance
     // overrides its VM.
-    let mut sizes: BTreeMap<&str, BTreeMap<String, &str>> = BTreeMap::new();
+    let mut sizes: BTreeMap<&str, Lookup<String, &str>> = BTreeMap::new();
     for entry in super::rows(tables, VMS).chain(instances(tables)) {
         let vm_page_sizes = sizes.entry(&entry.table().cluster).or_default();
         vm_page_sizes.insert(vm_id(&entry), entry.field(PAGE_SIZE).unwrap_or_default());
     }
     for (cluster, vm_page_sizes) in sizes {
-        let used_sizes: BTreeSet<&str> = vm_page_sizes.values().copied().collect();
+        let used_sizes: Interner<&str> = vm_page_sizes.values().copied().collect();
         if used_sizes.iter().all(|size| size.is_empty()) {
             continue;
         }
         let is_in_cluster = |name: &str| cluster.is_empty() || name == cluster;
         let nodes =
             super::rows(tables, NODES).filter(|entry| is_in_cluster(&entry.table().cluster));
-        let nodes: BTreeMap<String, Entry<'_>> =
+        let nodes: Lookup<String, Entry<'_>> =
             nodes.map(|node| (node.text_or_empty(Name), node)).collect();
         for record in
             inventory.hosts.iter_mut().filter(|record| is_in_cluster(&record.cluster.name))

@@ -1,7 +1,6 @@
 //! Applies the redundancy, the power states and the controller VMs of Nutanix clusters.
 
-use std::collections::BTreeSet;
-
+use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::model::{
     CheckKind, ImportNote, NoteResult, Plan, Power, Protection, StorageKind,
@@ -50,7 +49,7 @@ fn stop_vms_without_host(inventory: &mut Inventory, table: &MappedTable<'_>) {
     if table.has(Column::Power) || !table.entries().any(|entry| has_host(&entry)) {
         return;
     }
-    let mut idle_lines = BTreeSet::new();
+    let mut idle_lines = Interner::default();
     for entry in table.entries() {
         let usage = entry.field("memoryusage").unwrap_or_default();
         if !usage.contains(|digit| matches!(digit, '1'..='9')) {

@@ -1,7 +1,6 @@
 //! Notes the gaps in PowerCLI exports, and flags rules with ambiguous members.
 
-use std::collections::BTreeMap;
-
+use headroom_model::base::Lookup;
 use headroom_model::model::CheckKind;
 
 use super::gaps::{self, Gap};
@@ -24,7 +23,7 @@ fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
 /// of them.
 fn flag_ambiguous_members(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     // Maps each member name to its rule and the number of VMs with that name.
-    let mut rules = BTreeMap::new();
+    let mut rules = Lookup::default();
     for entry in rows(tables, HOST_RULES) {
         if entry.text(Enabled).map(states::parse_bool) != Some(Ok(false)) {
             let members = values::split_names(&entry.text_or_empty(Members)).into_iter();

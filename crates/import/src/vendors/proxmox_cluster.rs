@@ -2,8 +2,7 @@
 //!
 //! The rows are converted to records, so that the code for the collector's output applies to them too.
 
-use std::collections::BTreeSet;
-
+use headroom_model::base::Interner;
 use headroom_model::model::{CheckKind, NoteResult, PlatformId};
 use serde_json::Value;
 
@@ -63,7 +62,7 @@ fn complete(inventory: &mut Inventory, guests: &MappedTable<'_>, tables: &[&Mapp
         indices.push(cluster.add_vm(&id, &host, vm));
     }
     proxmox::flag_ha_states(&mut cluster, &records(&[guests], GUESTS));
-    let mut unlimited = BTreeSet::new();
+    let mut unlimited = Interner::default();
     if !cluster.plan.hosts.is_empty() {
         for rule in
             records(tables, RULES).iter().filter(|rule| rule.text("type") == "node-affinity")

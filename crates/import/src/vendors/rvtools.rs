@@ -9,8 +9,7 @@ mod rules;
 mod shared_datastores;
 mod storage;
 
-use std::collections::BTreeMap;
-
+use headroom_model::base::Lookup;
 use headroom_model::model::{CheckKind, ImportNote};
 use headroom_model::units::Memory;
 
@@ -90,7 +89,7 @@ fn read_vm_loads(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
 fn read_host_peaks(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     for table in tables.iter().filter(|table| table.format == HOST_PERFORMANCE) {
         let load_columns = table.header.indexes_where(cpu_load::is_load_column);
-        let mut rows_by_host: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        let mut rows_by_host: Lookup<_, Vec<_>> = Lookup::default();
         for entry in table.entries() {
             rows_by_host.entry(short_name(&entry.text_or_empty(Name))).or_default().push(entry);
         }

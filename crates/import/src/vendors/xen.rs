@@ -1,7 +1,6 @@
 //! Derives host reserves and the HA state of XenServer and XCP-ng pools.
 
-use std::collections::{BTreeMap, BTreeSet};
-
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::CheckKind;
 use headroom_model::units;
 
@@ -30,7 +29,7 @@ fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     {
         let vms = inventory.vms.iter().filter(|record| record.table_number == table.number);
         let protected_vms = vms.filter(|record| record.ha_state == Some(true));
-        let protected_pools: BTreeSet<_> =
+        let protected_pools: Interner<_> =
             protected_vms.map(|record| record.cluster.clone()).collect();
         for origin in inventory.origins_of(table) {
             if !protected_pools.contains(&origin.cluster) {
@@ -46,7 +45,7 @@ fn reserve_control_domains(inventory: &mut Inventory, tables: &[MappedTable<'_>]
         let bytes = entry.field("memoryoverhead").and_then(|bytes| bytes.parse().ok());
         units::Memory::from_bytes_up(bytes.unwrap_or(0))
     };
-    let mut domain_overheads = BTreeMap::new();
+    let mut domain_overheads = Lookup::default();
     for entry in VM_FORMATS.iter().flat_map(|format| rows(tables, format)) {
         let is_control_domain = entry.field("iscontroldomain") == Some("true")
             || entry.field("type") == Some("VM-controller")
@@ -58,7 +57,7 @@ fn reserve_control_domains(inventory: &mut Inventory, tables: &[MappedTable<'_>]
     }
     let host_overheads =
         rows(tables, XE_HOSTS).map(|entry| (entry.text_or_empty(Id), overhead(&entry)));
-    let host_overheads: BTreeMap<_, _> = host_overheads.collect();
+    let host_overheads: Lookup<_, _> = host_overheads.collect();
     let hosts = &mut inventory.hosts;
     inventory.vms.retain(|record| {
         // Control domains were classified as templates when their rows were read.

@@ -13,6 +13,7 @@ use headroom_document::limits;
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::words::counted;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::{
     AccessKind, CheckKind, HostGroup, HostState, ImportNote, NoteResult, PlacementRule, Plan,
     PlatformId, Power, VmGroup,
@@ -125,9 +126,9 @@ pub(crate) struct CollectedCluster {
     /// The paths of the fields that this output states even if they are blank, and that the output
     /// of an earlier collector may not.
     pub(crate) stated_fields: Vec<&'static str>,
-    host_indices: BTreeMap<String, usize>,
-    vm_indices: BTreeMap<String, usize>,
-    rule_names: BTreeSet<String>,
+    host_indices: Lookup<String, usize>,
+    vm_indices: Lookup<String, usize>,
+    rule_names: Interner<String>,
     findings: BTreeMap<Finding, Vec<String>>,
     /// The names of the hosts with each issue.
     host_issues: BTreeMap<&'static Issue, Vec<String>>,
@@ -154,9 +155,9 @@ impl CollectedCluster {
             hides_processor: None,
             guesses: Vec::new(),
             stated_fields: Vec::new(),
-            host_indices: BTreeMap::new(),
-            vm_indices: BTreeMap::new(),
-            rule_names: BTreeSet::new(),
+            host_indices: Lookup::default(),
+            vm_indices: Lookup::default(),
+            rule_names: Interner::default(),
             findings: BTreeMap::new(),
             host_issues: BTreeMap::new(),
             device_users: BTreeMap::new(),
@@ -349,7 +350,7 @@ impl CollectedCluster {
         mut rule: PlacementRule,
         members: impl IntoIterator<Item = usize>,
     ) {
-        let members: BTreeSet<usize> = members.into_iter().collect();
+        let members: Interner<usize> = members.into_iter().collect();
         if members.len() < 2 {
             return;
         }

@@ -1,8 +1,7 @@
 //! Reads quorum settings and timers from `corosync.conf`, as described in corosync.conf(5),
 //! votequorum(5) and corosync-qdevice(8).
 
-use std::collections::BTreeMap;
-
+use headroom_model::base::Lookup;
 use headroom_model::model::{CheckKind, NoteResult, Witness};
 
 use super::CollectedCluster;
@@ -11,7 +10,7 @@ use super::cluster::Finding;
 #[derive(Default)]
 pub(super) struct Corosync<'a> {
     /// The options outside of `node` sections, whose names are unique among those that are collected.
-    options: BTreeMap<&'a str, &'a str>,
+    options: Lookup<&'a str, &'a str>,
     nodes: Vec<Node<'a>>,
     has_quorum_device: bool,
 }

@@ -10,8 +10,7 @@
 //! A section is a tool's own output, so that scripts need not quote anything. The end line shows that
 //! nothing was cut off.
 
-use std::collections::BTreeMap;
-
+use headroom_model::base::Lookup;
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::units::excerpt;
@@ -32,7 +31,7 @@ pub(super) fn detect(text: &str) -> bool {
 pub(super) struct Envelope<'a> {
     /// The collector that wrote it.
     pub(super) kind: &'a str,
-    sections: BTreeMap<&'a str, &'a str>,
+    sections: Lookup<&'a str, &'a str>,
 }
 
 impl<'a> Envelope<'a> {
@@ -44,7 +43,7 @@ impl<'a> Envelope<'a> {
         let header = parts.next().unwrap_or_default();
         let format = header.strip_prefix(HEADER).unwrap_or(header).trim();
         let kind = format.strip_prefix("1 ").ok_or_else(|| unsupported_format(format))?;
-        let mut sections = BTreeMap::new();
+        let mut sections = Lookup::default();
         for part in parts {
             let (name, content) = part.split_once('\n').unwrap_or((part, ""));
             if sections.insert(name.trim(), content).is_some() {

@@ -4,9 +4,8 @@
 //!
 //! In the vSphere API, `das` is the name for HA. A missing text field is read as `""`.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use headroom_model::base::problem::Problem;
+use headroom_model::base::{Interner, Lookup};
 use serde_json::{Map, Value, json};
 
 use super::envelope::Envelope;
@@ -25,8 +24,8 @@ pub(super) fn inventory(envelope: &Envelope<'_>) -> Result<Value, Problem> {
         .iter()
         .chain(&clusters)
         .map(|record| (record.text("id"), reference(record, "parent")));
-    let parents: BTreeMap<&str, &str> = parents.collect();
-    let datacenter_names: BTreeMap<&str, &str> =
+    let parents: Lookup<&str, &str> = parents.collect();
+    let datacenter_names: Lookup<&str, &str> =
         datacenters.iter().map(|record| (record.text("id"), record.text("name"))).collect();
     // Follows a host's cluster and folders up to its datacenter's name, or `""` if there is none.
     let datacenter_of = |host: &Value| {
@@ -48,11 +47,11 @@ pub(super) fn inventory(envelope: &Envelope<'_>) -> Result<Value, Problem> {
             if priority.is_empty() { vm_config.text("restartPriority") } else { priority },
         )
     });
-    let priorities: BTreeMap<&str, &str> = priorities.collect();
+    let priorities: Lookup<&str, &str> = priorities.collect();
     // Each line has a VM's id and the property that marks a passthrough device, as in `vm-42
     // systemid`. The other properties are `alloweddevice` and `vgpu`. Lines about disks, images and
     // other devices have a value too.
-    let mut devices: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    let mut devices: Lookup<&str, Vec<&str>> = Lookup::default();
     for (vm, kind) in
         envelope.required("passthrough")?.lines().filter_map(|line| line.split_once(' '))
     {
@@ -64,15 +63,15 @@ pub(super) fn inventory(envelope: &Envelope<'_>) -> Result<Value, Problem> {
         clusters.iter().map(|record| convert_cluster(record, &types)).collect();
     let networks =
         if envelope.optional("networks").is_some() { objects("networks")? } else { Vec::new() };
-    let networks: BTreeMap<&str, &Value> =
+    let networks: Lookup<&str, &Value> =
         networks.iter().map(|record| (record.text("id"), record)).collect();
     let vmotion =
         Vec::from_iter(envelope.optional_records("vmotion")?.into_iter().map(flatten_update));
-    let vmotion: BTreeMap<&str, &Value> =
+    let vmotion: Lookup<&str, &Value> =
         vmotion.iter().map(|host| (host.text("id"), host)).collect();
     let tiering =
         Vec::from_iter(envelope.optional_records("tiering")?.into_iter().map(flatten_update));
-    let tiering: BTreeMap<&str, &str> = tiering
+    let tiering: Lookup<&str, &str> = tiering
         .iter()
         .map(|host| (host.text("id"), host.text("hardware.memoryTieringType")))
         .collect();
@@ -118,7 +117,7 @@ fn vmotion_adapters(host: &Value) -> Vec<&Value> {
     let Some(vmotion) = services.find(|service| service.text("nicType") == "vmotion") else {
         return Vec::new();
     };
-    let selected = BTreeSet::from_iter(vmotion.texts("selectedVnic"));
+    let selected = Interner::from_iter(vmotion.texts("selectedVnic"));
     let candidates = vmotion.list("candidateVnic").iter();
     candidates.filter(|adapter| selected.contains(adapter.text("key"))).collect()
 }
@@ -141,7 +140,7 @@ fn switch_of<'a>(host: &'a Value, adapter: &Value) -> Option<&'a Value> {
 /// The speeds in Mbit/s of the uplinks of the switches that have these adapters.
 fn uplink_speeds(host: &Value, adapters: &[&Value]) -> Vec<u64> {
     let switches = adapters.iter().filter_map(|adapter| switch_of(host, adapter));
-    let keys: BTreeSet<&str> = switches.flat_map(|switch| switch.texts("pnic")).collect();
+    let keys: Interner<&str> = switches.flat_map(|switch| switch.texts("pnic")).collect();
     let uplinks =
         host.list("config.network.pnic").iter().filter(|nic| keys.contains(nic.text("key")));
     uplinks.filter_map(|nic| nic.field("linkSpeed").number("speedMb")).collect()
@@ -159,8 +158,8 @@ fn references<'a>(record: &'a Value, key: &str) -> Vec<&'a str> {
 /// The type of each rule, by the id of its cluster and its name.
 ///
 /// An empty type means unknown.
-fn rule_types(text: &str) -> BTreeMap<(&str, &str), &str> {
-    let mut types = BTreeMap::new();
+fn rule_types(text: &str) -> Lookup<(&str, &str), &str> {
+    let mut types = Lookup::default();
     let (mut cluster, mut rule) = ("", "");
     for line in text.lines() {
         if let Some(reference) = line.strip_prefix("Cluster: ") {
@@ -178,10 +177,10 @@ fn rule_types(text: &str) -> BTreeMap<(&str, &str), &str> {
     types
 }
 
-fn convert_cluster(record: &Value, types: &BTreeMap<(&str, &str), &str>) -> Value {
+fn convert_cluster(record: &Value, types: &Lookup<(&str, &str), &str>) -> Value {
     let config = record.field("configurationEx");
     let ha_config = config.field("dasConfig");
-    let groups: BTreeMap<&str, &Value> =
+    let groups: Lookup<&str, &Value> =
         config.list("group").iter().map(|group| (group.text("name"), group)).collect();
     let rules = config.list("rule").iter().map(|rule| {
         // A VM-to-VM rule lists its VMs itself. A VM-to-host rule names a VM group and either an
@@ -232,7 +231,7 @@ fn convert_cluster(record: &Value, types: &BTreeMap<(&str, &str), &str>) -> Valu
     })
 }
 
-fn convert_host(record: &Value, datacenter: &str, networks: &BTreeMap<&str, &Value>) -> Value {
+fn convert_host(record: &Value, datacenter: &str, networks: &Lookup<&str, &Value>) -> Value {
     let named: Vec<_> =
         references(record, "network").iter().filter_map(|id| networks.get(id)).collect();
     let hardware = record.field("summary.hardware");

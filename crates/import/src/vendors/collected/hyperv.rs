@@ -10,6 +10,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::Lookup;
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::model::{
@@ -86,7 +87,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
     let has_mixed_modes =
         cluster.hides_processor == Some(false) && processors(&cluster.plan).len() > 1;
     // VM indices, by group name and by anti-affinity class.
-    let mut members: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+    let mut members: Lookup<&str, Vec<usize>> = Lookup::default();
     let mut anti_affinity_classes: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for record in inventory.list("vms") {
         let id = record.text("id").to_ascii_lowercase();
@@ -198,7 +199,7 @@ fn read_host(node: &Value, record: &Value) -> HostGroup {
 /// A host's reserve is the memory that is neither available nor assigned to a VM. Free memory gives only
 /// a lower bound, because Hyper-V withholds some of it.
 fn set_reserves(cluster: &mut CollectedCluster, inventory: &Value) {
-    let mut assigned: BTreeMap<String, Memory> = BTreeMap::new();
+    let mut assigned: Lookup<String, Memory> = Lookup::default();
     for vm in inventory.list("vms") {
         let sum = assigned.entry(short_name(vm.text("host"))).or_default();
         *sum = sum.plus(Memory::from_bytes_up(vm.number("assigned").unwrap_or(0)));
@@ -286,10 +287,10 @@ fn read_vm(record: &Value) -> VmGroup {
 
 /// The cluster groups and their resources.
 struct Groups<'a> {
-    by_name: BTreeMap<&'a str, &'a Value>,
+    by_name: Lookup<&'a str, &'a Value>,
     /// The name of each VM's group, by the VM's id.
     by_vm: BTreeMap<String, &'a str>,
-    resources: BTreeMap<&'a str, Vec<&'a Value>>,
+    resources: Lookup<&'a str, Vec<&'a Value>>,
 }
 
 impl<'a> Groups<'a> {
@@ -298,7 +299,7 @@ impl<'a> Groups<'a> {
         let mut groups = Groups {
             by_name: by_name.collect(),
             by_vm: BTreeMap::new(),
-            resources: BTreeMap::new(),
+            resources: Lookup::default(),
         };
         for resource in inventory.list("resources") {
             groups.resources.entry(resource.text("group")).or_default().push(resource);
@@ -408,7 +409,7 @@ fn local_drive(cluster: &CollectedCluster, path: &str) -> Option<String> {
     }
 }
 
-fn add_rule(cluster: &mut CollectedCluster, rule: &Value, members: &BTreeMap<&str, Vec<usize>>) {
+fn add_rule(cluster: &mut CollectedCluster, rule: &Value, members: &Lookup<&str, Vec<usize>>) {
     let name = rule.text("name");
     // The numbers are the values of CLUS_AFFINITY_RULE_TYPE in clusapi.h.
     let (kind, by) = match rule.text("type") {

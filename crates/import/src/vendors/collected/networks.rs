@@ -1,7 +1,8 @@
 //! Limits collected VMs to the hosts that have their port groups, virtual switches or bridges.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
+use headroom_model::base::Lookup;
 use headroom_model::model::{AccessKind, CheckKind, HostState};
 use serde_json::Value;
 
@@ -17,9 +18,9 @@ const ON_ONE_HOST: Finding = Finding::failed(
 /// The hosts that have each network, from the field `networks` of their records.
 #[derive(Default)]
 pub(super) struct Networks {
-    hosts: BTreeMap<String, Vec<String>>,
+    hosts: Lookup<String, Vec<String>>,
     /// The name of each network that the records identify by an ID.
-    names: BTreeMap<String, String>,
+    names: Lookup<String, String>,
 }
 
 impl Networks {

@@ -7,10 +7,11 @@
 //! section `resources` lists the nodes and guests. It is read first, because the HA sections refer
 //! to them and override their states.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::{
     CheckKind, HostGroup, HostState, ImportNote, NoteResult, PlacementRule, PlatformId,
     PlatformVersion, Power, RuleKind, Scheduler, VmGroup,
@@ -94,7 +95,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
 fn add_configured_values(resources: &mut [Value], text: &str) {
     /// The default of qm.conf(5) and pct.conf(5).
     const DEFAULT_MIB: u64 = 512;
-    let mut configs: BTreeMap<&str, BTreeMap<&str, &str>> = BTreeMap::new();
+    let mut configs: Lookup<&str, Lookup<&str, &str>> = Lookup::default();
     for (id, setting) in text.lines().filter_map(|line| line.split_once(' ')) {
         configs.entry(id).or_default().extend(setting.split_once(": "));
     }
@@ -138,7 +139,7 @@ fn note_templates(cluster: &mut CollectedCluster, resources: &[Value]) {
 
 /// Reads lines such as `pve1 5.0.8`. Any online node can become the manager, so all must agree.
 fn common_version(cluster: &CollectedCluster, text: &str) -> Option<PlatformVersion> {
-    let releases: BTreeMap<&str, &str> =
+    let releases: Lookup<&str, &str> =
         text.lines().filter_map(|line| line.split_once(' ')).collect();
     let online = cluster.plan.hosts.iter().filter(|host| host.state != HostState::Offline);
     let mut versions = online.map(|host| {
@@ -325,7 +326,7 @@ pub(crate) fn add_rule(cluster: &mut CollectedCluster, rule: &Value) {
 
 /// Applies the HA groups of Proxmox VE 8 and earlier.
 pub(crate) fn apply_groups(cluster: &mut CollectedCluster, managed: &[Value], groups: &[Value]) {
-    let groups: BTreeMap<&str, &Value> =
+    let groups: Lookup<&str, &Value> =
         groups.iter().map(|group| (group.text("group"), group)).collect();
     // After the migration to rules, resources may still name groups that no longer exist.
     for resource in managed {
@@ -378,7 +379,7 @@ fn set_scheduler(cluster: &mut CollectedCluster, crs: &Value) {
 
 /// Failback is on unless the resource or, before Proxmox VE 9, its group turns it off.
 fn set_failback(cluster: &mut CollectedCluster, managed: &[Value], groups: &[Value]) {
-    let without_failback: BTreeSet<&str> = groups
+    let without_failback: Interner<&str> = groups
         .iter()
         .filter(|group| group.is_true("nofailback"))
         .map(|group| group.text("group"))

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
 use headroom_model::model::{CheckKind, HostState, ImportNote, NoteResult, Power, VmMemory};
@@ -34,7 +35,7 @@ pub(super) fn read(
     resources: &[Value],
 ) -> Result<(), Problem> {
     let networks = bridges(cluster, &envelope.optional_records("bridges")?);
-    let storages = |is_selected: fn(&Value) -> bool| -> BTreeSet<&str> {
+    let storages = |is_selected: fn(&Value) -> bool| -> Interner<&str> {
         let rows = of_type(resources, "storage").filter(|row| is_selected(row));
         rows.map(|row| row.text("storage")).collect()
     };

@@ -7,9 +7,10 @@
 //!
 //! Sources: qm.conf(5), pct.conf(5), and `extract_storage_stats` in pve-manager's `PVE/API2Tools.pm`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use headroom_model::base::problem::Problem;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::{
     AccessKind, CheckKind, HostState, NoteResult, Protection, StorageKind,
 };
@@ -80,7 +81,7 @@ pub(super) fn read(
     let storages = read_storages(cluster, resources);
     cluster.free_space = free_space(&storages);
     // The (key, value) configuration lines of each guest, by VM index.
-    let mut configs: BTreeMap<usize, Vec<(&str, &str)>> = BTreeMap::new();
+    let mut configs: Lookup<usize, Vec<(&str, &str)>> = Lookup::default();
     for line in devices.lines() {
         // For example, `vm:100 scsi0: san:100/vm-100-disk-0.qcow2,size=32G`.
         let (id, device) = line.split_once(' ').unwrap_or((line, ""));
@@ -90,7 +91,7 @@ pub(super) fn read(
     }
     let replicas = read_replicas(cluster, envelope)?;
     let live_mappings = live_mappings(envelope)?;
-    let mut shared_plugins = BTreeSet::new();
+    let mut shared_plugins = Interner::default();
     for index in 0..cluster.plan.vms.len() {
         match configs.get(&index) {
             Some(config) => {
@@ -113,7 +114,7 @@ pub(super) fn read(
         .flatten()
         .filter(|(_, value)| !value.contains("media=cdrom"))
         .filter_map(|(_, value)| value.trim().split_once(':'));
-    let used: BTreeSet<&str> = volumes.map(|(name, _)| name).collect();
+    let used: Interner<&str> = volumes.map(|(name, _)| name).collect();
     let pools = used
         .iter()
         .filter_map(|name| storages.get(name))
@@ -149,14 +150,14 @@ pub(super) fn read(
 fn read_replicas(
     cluster: &mut CollectedCluster,
     envelope: &Envelope<'_>,
-) -> Result<BTreeMap<usize, Vec<String>>, Problem> {
+) -> Result<Lookup<usize, Vec<String>>, Problem> {
     const FAILING: Finding = Finding::unconfirmed(
         CheckKind::Storage,
         "The replication of these guests fails, so HA would start them with old data: {}. Repair their jobs.",
     );
     let states = envelope.optional_records("replication-states")?;
-    let states = BTreeMap::from_iter(states.iter().map(|state| (state.text("id"), state)));
-    let mut replicas: BTreeMap<usize, Vec<String>> = BTreeMap::new();
+    let states = Lookup::from_iter(states.iter().map(|state| (state.text("id"), state)));
+    let mut replicas: Lookup<usize, Vec<String>> = Lookup::default();
     for job in envelope.records("replication")? {
         // A job ID such as `100-0` has the guest's number, but not whether it is a container.
         let guest = job.text("id").split('-').next().unwrap_or_default();
@@ -193,14 +194,14 @@ fn read_clipboards(cluster: &mut CollectedCluster, records: &[Value]) {
 }
 
 /// The names of the PCI mappings whose devices can migrate live.
-fn live_mappings(envelope: &Envelope<'_>) -> Result<BTreeSet<String>, Problem> {
+fn live_mappings(envelope: &Envelope<'_>) -> Result<Interner<String>, Problem> {
     let mappings = envelope.optional_records("pci-mappings")?;
     let capable = mappings.iter().filter(|mapping| mapping.is_true("live-migration-capable"));
     Ok(capable.map(|mapping| mapping.text("id").to_owned()).collect())
 }
 
 /// Adds the default limit of the ZFS cache to the reserve.
-fn reserve_zfs_cache(cluster: &mut CollectedCluster, nodes: &BTreeSet<&String>) {
+fn reserve_zfs_cache(cluster: &mut CollectedCluster, nodes: &Interner<&String>) {
     const ASSUMED_CACHE: Finding = Finding::informational(
         CheckKind::Capacity,
         "The reserve of {} includes an assumed ZFS cache of 10% of memory, at most 16 GiB. Nodes installed before Proxmox VE 8.1 use up to 50%.",
@@ -229,7 +230,7 @@ fn apply_config<'a>(
     config: &[(&str, &str)],
     storages: &BTreeMap<&str, Storage<'a>>,
     replicas: &[String],
-    live_mappings: &BTreeSet<String>,
+    live_mappings: &Interner<String>,
 ) -> Vec<&'a str> {
     let (mut plugins, mut total) = (Vec::new(), DiskSpace::from_bytes(0));
     for &(key, value) in config {
@@ -389,8 +390,8 @@ pub(crate) const INFERRED: [Finding; 2] = [UNEVEN, MAYBE_LOCAL];
 
 /// Estimates storage access from the storage rows of `/cluster/resources`, which does not list each
 /// guest's disks. Returns the indexes of the guests whose disks every node in service reaches.
-pub(crate) fn infer(cluster: &mut CollectedCluster, resources: &[Value]) -> BTreeSet<usize> {
-    let mut unlimited = BTreeSet::new();
+pub(crate) fn infer(cluster: &mut CollectedCluster, resources: &[Value]) -> Interner<usize> {
+    let mut unlimited = Interner::default();
     let storages = read_storages(cluster, resources);
     cluster.free_space = free_space(&storages);
     let in_service = cluster.plan.hosts.iter().filter(|host| host.state == HostState::InService);

@@ -1,7 +1,6 @@
 //! Adds collected clusters to an inventory.
 
-use std::collections::BTreeMap;
-
+use headroom_model::base::Lookup;
 use headroom_model::model::{CheckKind, NoteResult, PlacementRule, Plan};
 use headroom_model::units::excerpt;
 
@@ -61,7 +60,7 @@ impl Inventory {
                     ..HostRecord::from(host.clone())
                 },
             ));
-            let rules: BTreeMap<&String, &PlacementRule> =
+            let rules: Lookup<&String, &PlacementRule> =
                 cluster.plan.rules.iter().map(|rule| (&rule.name, rule)).collect();
             for vm in &cluster.plan.vms {
                 let mut record = VmRecord { cluster: name.clone(), ..VmRecord::from(vm.clone()) };

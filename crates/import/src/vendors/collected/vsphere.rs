@@ -10,6 +10,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::Lookup;
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
 use headroom_model::model::{
@@ -43,12 +44,12 @@ struct ComputeResource<'a> {
 }
 
 pub(super) fn read(inventory: &Value) -> Result<Vec<CollectedCluster>, Problem> {
-    let by_id = |key: &str| -> BTreeMap<&str, &Value> {
+    let by_id = |key: &str| -> Lookup<&str, &Value> {
         inventory.list(key).iter().map(|record| (record.text("id"), record)).collect()
     };
     let (configs, datastores) = (by_id("clusters"), by_id("datastores"));
     let mut resources: BTreeMap<&str, ComputeResource<'_>> = BTreeMap::new();
-    let mut resource_of_host = BTreeMap::new();
+    let mut resource_of_host = Lookup::default();
     for host in inventory.list("hosts") {
         let config = configs.get(host.text("cluster")).copied();
         let key = config.unwrap_or(host).text("id");
@@ -86,7 +87,7 @@ fn is_running(vm: &Value) -> bool {
 
 fn read_cluster(
     resource: &ComputeResource<'_>,
-    datastores: &BTreeMap<&str, &Value>,
+    datastores: &Lookup<&str, &Value>,
 ) -> Result<CollectedCluster, Problem> {
     let config = resource.config.unwrap_or(&Value::Null);
     let platform = detect_platform(&resource.hosts);
@@ -253,7 +254,7 @@ fn apply_storage(
     cluster: &mut CollectedCluster,
     index: usize,
     record: &Value,
-    datastores: &BTreeMap<&str, &Value>,
+    datastores: &Lookup<&str, &Value>,
 ) -> bool {
     let ids = record.texts("datastores");
     let vm_datastores: Vec<&Value> =
@@ -314,7 +315,7 @@ fn is_vsan(datastore: &Value) -> bool {
 /// Records the hosts that a VM avoids, unless a rule also names hosts for it. A new host is in no
 /// host group, so only such a VM may run there. Mandatory rules take precedence.
 fn record_avoided_hosts(cluster: &mut CollectedCluster, config: &Value) {
-    let mut by_vm: BTreeMap<usize, Vec<&Value>> = BTreeMap::new();
+    let mut by_vm: Lookup<usize, Vec<&Value>> = Lookup::default();
     for rule in config
         .list("rules")
         .iter()

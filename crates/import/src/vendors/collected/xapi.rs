@@ -12,6 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use headroom_document::limits;
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::{
     AccessKind, CheckKind, HostGroup, HostState, ImportNote, NoteResult, PlacementRule, PlatformId,
     PlatformVersion, Power, Priority, SoftwareAge, StorageKind, VmGroup,
@@ -125,7 +126,7 @@ fn bind_to_private_networks(
         CheckKind::Rules,
         "These VMs use a private network, whose VMs can only start on the same host: {}. Connect it to all hosts.",
     );
-    let mut public = BTreeSet::from_iter(pifs.iter().map(|pif| pif.text("network-uuid")));
+    let mut public = Interner::from_iter(pifs.iter().map(|pif| pif.text("network-uuid")));
     public.extend(shared.unwrap_or_default().split_whitespace());
     let mut users: BTreeMap<_, BTreeSet<usize>> = BTreeMap::new();
     for vif in vifs.iter().filter(|vif| !public.contains(vif.text("network-uuid"))) {
@@ -186,13 +187,13 @@ fn apply_devices(
     vms: &[Value],
     envelope: &Envelope<'_>,
 ) -> Result<(), Problem> {
-    let users = |text: &str| -> Result<BTreeSet<String>, Problem> {
+    let users = |text: &str| -> Result<Interner<String>, Problem> {
         Ok(parse_records(text)?.iter().map(|device| device.text("vm-uuid").to_owned()).collect())
     };
     let with_vgpu = users(envelope.required("vgpus")?)?;
     let with_usb = users(envelope.optional("vusbs").unwrap_or_default())?;
     let pci_section = envelope.optional("pci-vms");
-    let with_pci = BTreeSet::from_iter(pci_section.unwrap_or_default().split_whitespace());
+    let with_pci = Interner::from_iter(pci_section.unwrap_or_default().split_whitespace());
     if pci_section.is_some() {
         cluster.stated_fields.push("vms[].restartsToMove vms[].manualShutdown");
     }
@@ -321,9 +322,9 @@ fn add_vm(cluster: &mut CollectedCluster, record: &Value) {
 fn apply_storage(cluster: &mut CollectedCluster, envelope: &Envelope<'_>) -> Result<(), Problem> {
     let section = |name: &str| parse_records(envelope.required(name)?);
     let (vdis, srs, pbds) = (section("vdis")?, section("srs")?, section("pbds")?);
-    let vdis: BTreeMap<&str, &Value> = vdis.iter().map(|vdi| (vdi.text("uuid"), vdi)).collect();
-    let srs: BTreeMap<&str, &Value> = srs.iter().map(|sr| (sr.text("uuid"), sr)).collect();
-    let mut hosts_by_sr: BTreeMap<&str, Vec<String>> = BTreeMap::new();
+    let vdis: Lookup<&str, &Value> = vdis.iter().map(|vdi| (vdi.text("uuid"), vdi)).collect();
+    let srs: Lookup<&str, &Value> = srs.iter().map(|sr| (sr.text("uuid"), sr)).collect();
+    let mut hosts_by_sr: Lookup<&str, Vec<String>> = Lookup::default();
     for pbd in pbds.iter().filter(|pbd| pbd.is_true("currently-attached")) {
         hosts_by_sr
             .entry(pbd.text("sr-uuid"))

@@ -7,7 +7,7 @@
 //!
 //! Source: Ganeti `man/hbal.rst`, `src/Ganeti/HTools/Tags.hs`, and `checkMigration` in `Node.hs`.
 
-use std::collections::BTreeSet;
+use headroom_model::base::Interner;
 
 use super::records::ClusterDump;
 
@@ -23,15 +23,15 @@ pub(super) fn migration_matrix(dump: &ClusterDump<'_>) -> Vec<Vec<bool>> {
     let restrictions = dump.nodes.iter().map(|node| {
         let is_restriction = |tag: &&str| prefixes.iter().any(|prefix| has_prefix(tag, prefix));
         let tags = node.tags.iter().copied();
-        tags.filter(is_restriction).collect::<BTreeSet<&str>>()
+        tags.filter(is_restriction).collect::<Interner<&str>>()
     });
-    let required: Vec<BTreeSet<&str>> = restrictions.collect();
+    let required: Vec<Interner<&str>> = restrictions.collect();
     let accepted = required.iter().map(|node_tags| {
         let implied = allowed.iter().filter(|(_, to)| node_tags.contains(to));
         let implied = implied.map(|(from, _)| *from);
         node_tags.iter().copied().chain(implied).collect()
     });
-    let accepted: Vec<BTreeSet<&str>> = accepted.collect();
+    let accepted: Vec<Interner<&str>> = accepted.collect();
     let sources = required.iter();
     sources
         .map(|node_tags| accepted.iter().map(|accepted| node_tags.is_subset(accepted)).collect())

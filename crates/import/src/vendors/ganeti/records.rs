@@ -5,11 +5,10 @@
 //! policies. Fields are separated by `|`, amounts are in MiB. The last fields of a line may
 //! be missing; a `?` among a node's numbers means that the node could not be reached.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use headroom_document::limits;
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::units::{Memory, excerpt};
 
 use crate::report::refusal;
@@ -104,9 +103,9 @@ impl<'a> ClusterDump<'a> {
     /// Keeps only the selected groups, their nodes, and the instances of those nodes.
     pub(super) fn retain_groups(mut self, is_selected: &dyn Fn(&str) -> bool) -> ClusterDump<'a> {
         self.groups.retain(|group| is_selected(group.name));
-        let groups: BTreeSet<&str> = self.groups.iter().map(|group| group.uuid).collect();
+        let groups: Interner<&str> = self.groups.iter().map(|group| group.uuid).collect();
         self.nodes.retain(|node| groups.contains(node.group));
-        let nodes: BTreeSet<&str> = self.nodes.iter().map(|node| node.name).collect();
+        let nodes: Interner<&str> = self.nodes.iter().map(|node| node.name).collect();
         self.instances.retain(|vm| nodes.contains(vm.primary));
         self
     }
@@ -281,4 +280,4 @@ impl Line<'_> {
 }
 
 /// The index of each node, by name.
-pub(super) type NodeIndices = BTreeMap<String, u32>;
+pub(super) type NodeIndices = Lookup<String, u32>;

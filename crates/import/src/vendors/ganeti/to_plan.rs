@@ -57,7 +57,7 @@ fn validate_nodes(dump: &ClusterDump<'_>) -> Result<NodeIndices, Problem> {
             "Export one node group at a time.",
         ));
     }
-    let mut nodes = NodeIndices::new();
+    let mut nodes = NodeIndices::default();
     for (index, node) in (0..).zip(&dump.nodes) {
         if !dump.groups.iter().any(|group| group.uuid == node.group) {
             return Err(Problem::error(

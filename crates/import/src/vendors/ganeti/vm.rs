@@ -1,9 +1,8 @@
 //! Converts a Ganeti instance to a VM with its possible owners and anti-affinity group.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use headroom_model::base::code;
 use headroom_model::base::problem::Place;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::{Power, VmGroup};
 use headroom_model::units::excerpt;
 
@@ -19,7 +18,7 @@ pub(super) struct InstanceConverter<'a> {
     /// Whether instances may move between two nodes, indexed by `[source][target]`.
     permitted: Vec<Vec<bool>>,
     /// How many instances have each exclusion tag.
-    exclusions: BTreeMap<&'a str, u32>,
+    exclusions: Lookup<&'a str, u32>,
 }
 
 impl<'a> InstanceConverter<'a> {
@@ -27,10 +26,10 @@ impl<'a> InstanceConverter<'a> {
         let prefixes = dump.tags.iter();
         let prefixes: Vec<&str> =
             prefixes.filter_map(|tag| tag.strip_prefix("htools:iextags:")).collect();
-        let mut exclusions = BTreeMap::new();
+        let mut exclusions = Lookup::default();
         for instance in &dump.instances {
             // A tag may be written twice.
-            let tags: BTreeSet<&str> = instance.tags.iter().copied().collect();
+            let tags: Interner<&str> = instance.tags.iter().copied().collect();
             let is_exclusion = |tag: &&str| prefixes.iter().any(|prefix| has_prefix(tag, prefix));
             for tag in tags.into_iter().filter(is_exclusion) {
                 *exclusions.entry(tag).or_default() += 1;

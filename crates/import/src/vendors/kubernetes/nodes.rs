@@ -1,7 +1,6 @@
 //! Restricts each VM to the nodes whose labels, taints and devices let its pod start.
 
-use std::collections::BTreeMap;
-
+use headroom_model::base::Lookup;
 use headroom_model::model::HostState;
 use serde_json::Value;
 
@@ -48,7 +47,7 @@ pub(super) fn apply(inventory: &mut Inventory, objects: &Objects) {
             candidates.push(Candidate { node, is_in_service: state == HostState::InService });
         }
     }
-    let mut scarce_by_cluster = BTreeMap::new();
+    let mut scarce_by_cluster = Lookup::default();
     for (guest, tolerations) in objects.guests.iter().zip(&tolerations) {
         let candidates = candidates
             .iter()
@@ -129,7 +128,7 @@ fn suits(spec: &Spec, node: &Node, offered: &Resources) -> bool {
 
 /// The resources of which the pods could request more than a node offers. A plan does not count them.
 fn scarce_resources<'a>(pods: &'a [Resources], candidates: &[&Candidate<'_>]) -> Vec<&'a str> {
-    let mut demands: BTreeMap<&str, (u64, u64)> = BTreeMap::new();
+    let mut demands: Lookup<&str, (u64, u64)> = Lookup::default();
     for (name, amount) in pods.iter().flatten() {
         let (total, largest) = demands.entry(name).or_default();
         (*total, *largest) = (total.saturating_add(*amount), (*largest).max(*amount));

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use headroom_model::base::Lookup;
 use serde_json::Value;
 
 use super::selectors::{HOSTNAME, Labels, items, text};
@@ -26,7 +27,7 @@ pub(super) struct Objects {
     pub(super) nodes: Vec<Node>,
     pub(super) guests: Vec<Guest>,
     /// For each cluster, the requests of all its pods.
-    pub(super) requests: BTreeMap<String, Vec<Resources>>,
+    pub(super) requests: Lookup<String, Vec<Resources>>,
 }
 
 pub(super) struct Node {
@@ -203,7 +204,7 @@ impl<'a> Object<'a> {
         let path = |field: &str| format!("{prefix}spec.{field}");
         let mut node_selector = self.labels(&path("nodeSelector."));
         // The node's state covers this label.
-        node_selector.remove(SCHEDULABLE);
+        node_selector.swap_remove(SCHEDULABLE);
         if self.text("kind") == "Pod"
             && !self.text("metadata.labels.kubevirt.io/migrationJobUID").is_empty()
         {

@@ -3,8 +3,9 @@
 //! A *term* selects pods by their labels, and its *topology key* is the node label that defines a
 //! shared location. A plan's rules are symmetric and per host.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
+use headroom_model::base::Interner;
 use headroom_model::model::RuleKind;
 use serde_json::Value;
 
@@ -49,7 +50,7 @@ pub(super) fn apply(vms: &mut [VmRecord], guests: &[Guest]) {
                 let selected = guests.iter().filter(|guest| {
                     may_be_same_cluster(&guest.cluster, cluster) && matches(selector, &guest.labels)
                 });
-                let members = BTreeSet::from_iter(selected.map(|guest| guest.vm_index));
+                let members = Interner::from_iter(selected.map(|guest| guest.vm_index));
                 for member in members.iter().filter(|_| members.len() > 1) {
                     apply_to_vm(&mut vms[*member], &RuleEffect::Rule(kind, Some(is_hard)), &name);
                 }

@@ -2,11 +2,10 @@
 //!
 //! Source: Kubernetes, "Labels and Selectors" and "Assigning Pods to Nodes".
 
-use std::collections::BTreeMap;
-
+use headroom_model::base::Lookup;
 use serde_json::Value;
 
-pub(super) type Labels = BTreeMap<String, String>;
+pub(super) type Labels = Lookup<String, String>;
 
 /// The key of an affinity's hard terms.
 pub(super) const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";

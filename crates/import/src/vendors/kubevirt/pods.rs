@@ -3,8 +3,7 @@
 //! A plan has one limit for all hosts, so the lowest applies. `kubevirt.sh` adds the field `otherPods`
 //! to nodes.
 
-use std::collections::BTreeMap;
-
+use headroom_model::base::Lookup;
 use headroom_model::model::{
     ASSUMED_OTHER_PODS, CheckKind, HostState, ImportNote, NoteResult, Power,
 };
@@ -21,7 +20,7 @@ pub(super) fn apply(inventory: &mut Inventory, origin: &Origin, rows: &[Entry<'_
     let is_in_cluster = |name: &str| origin.file.is_empty() || name == origin.file;
     let hosts = inventory.hosts.iter().filter(|record| is_in_cluster(&record.cluster.name));
     let hosts = hosts.filter(|record| record.host.state == HostState::InService);
-    let mut vms_by_host = BTreeMap::from_iter(hosts.map(|record| (&*record.host.name, 0_u32)));
+    let mut vms_by_host = Lookup::from_iter(hosts.map(|record| (&*record.host.name, 0_u32)));
     let vms = inventory.vms.iter().filter(|record| is_in_cluster(&record.cluster.name));
     for vm in vms.map(|record| &record.vm).filter(|vm| vm.power == Power::Running) {
         if let Some(vms) = vm.current_host(0).and_then(|host| vms_by_host.get_mut(host)) {

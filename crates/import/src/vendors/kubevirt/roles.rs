@@ -6,8 +6,7 @@
 //! Sources: Kubernetes, "Well-Known Labels, Annotations and Taints"; Harvester's enhancement
 //! `20231113-witness-node-support`; OpenShift's enhancement `arbiter-clusters`.
 
-use std::collections::BTreeSet;
-
+use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::model::{CheckKind, HostState, NoteResult};
@@ -70,7 +69,7 @@ impl<'a> Node<'a> {
 pub(super) fn apply(inventory: &mut Inventory, origin: &Origin, rows: &[Entry<'_>]) {
     let nodes = Vec::from_iter(rows.iter().map(Node::new));
     let has_etcd_labels = nodes.iter().any(|node| node.labels.contains(&ETCD));
-    let names = |is_selected: &dyn Fn(&Node<'_>) -> bool| -> BTreeSet<&str> {
+    let names = |is_selected: &dyn Fn(&Node<'_>) -> bool| -> Interner<&str> {
         nodes.iter().filter(|node| is_selected(node)).map(|node| &*node.name).collect()
     };
     let voters = names(&|node| node.roles().any(|role| !has_etcd_labels || *role == ETCD));
@@ -87,7 +86,7 @@ pub(super) fn apply(inventory: &mut Inventory, origin: &Origin, rows: &[Entry<'_
     let dedicated = names(&|node| {
         node.roles().next().is_some() && node.refuses_vms && !busy.contains(&short_name(&node.name))
     });
-    let tables = BTreeSet::from_iter(rows.iter().map(|row| row.table().number));
+    let tables = Interner::from_iter(rows.iter().map(|row| row.table().number));
     let is_node = |record: &HostRecord| {
         tables.contains(&record.table_number) && is_in_cluster(&record.cluster.name)
     };

@@ -1,7 +1,8 @@
 //! Limits VMs to the hosts that have their datastores and networks.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
+use headroom_model::base::Interner;
 use headroom_model::model::{AccessKind, HostState};
 
 use crate::cells::mapped_table::Entry;
@@ -22,7 +23,7 @@ pub(super) fn is_connected(entry: &Entry<'_>) -> bool {
 pub(super) struct HostAccess {
     pub(super) vcenter: String,
     /// Short names. Empty if the export does not name the hosts.
-    pub(super) hosts: BTreeSet<String>,
+    pub(super) hosts: Interner<String>,
 }
 
 impl HostAccess {

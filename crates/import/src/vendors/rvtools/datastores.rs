@@ -1,7 +1,8 @@
 //! Reads the rows of vDatastore.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
+use headroom_model::base::Interner;
 use headroom_model::units::DiskSpace;
 
 use super::access::HostAccess;
@@ -27,7 +28,7 @@ impl Datastore {
         // "# Hosts" and "Hosts" have the same key.
         let (counts, names): (Vec<_>, Vec<_>) =
             entry.texts(Column::HostCount).partition(|cell| cell.parse::<u32>().is_ok());
-        let hosts: BTreeSet<_> =
+        let hosts: Interner<_> =
             names.into_iter().flat_map(values::split_names).map(|host| short_name(&host)).collect();
         Datastore {
             free: mebibytes(entry, "free"),

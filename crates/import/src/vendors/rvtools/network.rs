@@ -1,8 +1,7 @@
 //! Reads which hosts have each VM's networks, and how fast the hosts' links are.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use headroom_model::base::code;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::AccessKind;
 use headroom_model::units::BitRate;
 use headroom_model::update::Guess;
@@ -50,14 +49,14 @@ fn host(entry: &Entry<'_>) -> String {
 pub(super) fn apply_port_groups(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     // A standard port group is the same network on any switch. The switch names distinguish it from
     // a distributed port group of the same name.
-    let mut port_groups: BTreeMap<_, (HostAccess, BTreeSet<_>)> = BTreeMap::new();
+    let mut port_groups: Lookup<_, (HostAccess, Interner<_>)> = Lookup::default();
     for entry in rows(tables, PORT_GROUPS) {
         let (access, switches) =
             port_groups.entry((vcenter(&entry), entry.field("portgroup"))).or_default();
         access.hosts.insert(host(&entry));
         switches.insert(entry.field("switch"));
     }
-    let mut distributed_switches: BTreeMap<_, HostAccess> = BTreeMap::new();
+    let mut distributed_switches: Lookup<_, HostAccess> = Lookup::default();
     for entry in rows(tables, SWITCHES) {
         let hosts = values::split_names(entry.text(Column::Members).unwrap_or_default());
         let access =
@@ -86,9 +85,9 @@ pub(super) fn apply_port_groups(inventory: &mut Inventory, tables: &[MappedTable
 }
 
 /// The vCenter, host and switch of each VMkernel port whose name mentions vMotion.
-fn vmotion_switches<'a>(tables: &'a [MappedTable<'a>]) -> BTreeSet<(&'a str, String, &'a str)> {
+fn vmotion_switches<'a>(tables: &'a [MappedTable<'a>]) -> Interner<(&'a str, String, &'a str)> {
     // The switches by vCenter, host and port group. A distributed port group has no host.
-    let mut switches = BTreeMap::new();
+    let mut switches = Lookup::default();
     for (format, column) in [(PORT_GROUPS, "portgroup"), (DISTRIBUTED_PORTS, "port")] {
         for entry in rows(tables, format) {
             if let Some((name, switch)) = entry.field(column).zip(entry.field("switch"))
@@ -98,7 +97,7 @@ fn vmotion_switches<'a>(tables: &'a [MappedTable<'a>]) -> BTreeSet<(&'a str, Str
             }
         }
     }
-    let mut found = BTreeSet::new();
+    let mut found = Interner::default();
     for entry in rows(tables, KERNEL_PORTS) {
         let name = entry.field("portgroup").unwrap_or_default();
         let on_host = |host| switches.get(&(vcenter(&entry), host, name));
@@ -114,7 +113,7 @@ fn vmotion_switches<'a>(tables: &'a [MappedTable<'a>]) -> BTreeSet<(&'a str, Str
 pub(super) fn guess_link_speed(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     let vmotion = vmotion_switches(tables);
     // Whether the NIC is on such a switch and its speed in Mbit/s, by host name and then by vCenter.
-    let mut best_nics: BTreeMap<String, BTreeMap<&str, (bool, u32)>> = BTreeMap::new();
+    let mut best_nics: Lookup<String, Lookup<&str, (bool, u32)>> = Lookup::default();
     for entry in rows(tables, NICS) {
         let Some(megabits @ 1..) = entry.field("speed").and_then(|cell| entry.parse_integer(cell))
         else {

@@ -3,9 +3,10 @@
 //! The export does not show whether a rule is enabled. A rule that the current placement satisfies
 //! is assumed to be enabled. Any other rule is still reported as unread.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use headroom_model::base::code;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::{Power, RuleKind};
 
 use crate::cells::mapped_table::MappedTable;
@@ -21,13 +22,13 @@ use crate::vendors::rows;
 pub(super) fn rebuild(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     let explicit_rules =
         tables.iter().filter(|table| table.kind == RowKind::Rules).flat_map(MappedTable::entries);
-    let explicit_rules: BTreeSet<&str> =
+    let explicit_rules: Interner<&str> =
         explicit_rules.filter_map(|rule| rule.text(Column::Name)).collect();
     let mut vm_lookup = None;
     // Each VM's cell of rule names. The entry is removed if one of its rules cannot be rebuilt.
-    let mut resolved_cells = BTreeMap::new();
+    let mut resolved_cells = Lookup::default();
     // For each cluster and rule name, the kind that each member reports.
-    let mut rules: BTreeMap<_, BTreeMap<usize, Option<RuleKind>>> = BTreeMap::new();
+    let mut rules: BTreeMap<_, Lookup<usize, Option<RuleKind>>> = BTreeMap::new();
     for entry in rows(tables, VMS) {
         let Some(cell) = entry.field("clusterrulenames") else {
             continue;
@@ -58,7 +59,7 @@ pub(super) fn rebuild(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
             if let Some(kind) = kind {
                 apply_to_vm(&mut inventory.vms[index], &RuleEffect::Rule(kind, None), name);
             } else {
-                resolved_cells.remove(&index);
+                resolved_cells.swap_remove(&index);
             }
         }
     }
@@ -85,14 +86,14 @@ fn parse_rule_kind(text: &str) -> Option<RuleKind> {
 /// The kind of a rule, if it has several members that all report that kind and the current
 /// placement satisfies it.
 fn satisfied_rule_kind(
-    members: &BTreeMap<usize, Option<RuleKind>>,
+    members: &Lookup<usize, Option<RuleKind>>,
     vms: &[VmRecord],
 ) -> Option<RuleKind> {
     let kind = (*members.values().next()?)?;
     let running =
         members.keys().map(|&index| &vms[index].vm).filter(|vm| vm.power == Power::Running);
     let hosts = running.filter_map(|vm| vm.current_host(0));
-    let distinct_hosts = hosts.clone().collect::<BTreeSet<_>>().len();
+    let distinct_hosts = hosts.clone().collect::<Interner<_>>().len();
     let is_satisfied = match kind {
         RuleKind::AntiAffinity => distinct_hosts == hosts.count(),
         RuleKind::Affinity => distinct_hosts <= 1,

@@ -1,7 +1,8 @@
 //! Records the datastores that several clusters mount, with the space that each cluster uses there.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::HostState;
 use headroom_model::model::shared_datastore::SharedDatastore;
 use headroom_model::units::DiskSpace;
@@ -23,9 +24,9 @@ type Owner = (ClusterName, String);
 struct Usage {
     origin: Origin,
     /// Each short name, and whether the export has the host's datastores.
-    hosts: BTreeMap<String, bool>,
+    hosts: Lookup<String, bool>,
     /// By the id of the datastore.
-    used: BTreeMap<String, DiskSpace>,
+    used: Lookup<String, DiskSpace>,
 }
 
 pub(super) fn record(inventory: &mut Inventory, tables: &[MappedTable<'_>], all: &Datastores) {
@@ -58,7 +59,7 @@ fn owner(cluster: &ClusterName, host: &str) -> Owner {
 
 /// A name can repeat in another datacenter, where other hosts mount it.
 fn id(name: &str, datastore: &Datastore) -> String {
-    let first_host = datastore.access.hosts.first().map_or("", String::as_str);
+    let first_host = datastore.access.hosts.iter().min().map_or("", String::as_str);
     fingerprint([datastore.access.vcenter.as_str(), name, first_host], 0)[8..].to_owned()
 }
 
@@ -69,7 +70,7 @@ fn add_used_space(
     all: &Datastores,
     owners: &mut BTreeMap<Owner, Usage>,
 ) {
-    let mut disks: BTreeMap<_, Vec<(String, u64)>> = BTreeMap::new();
+    let mut disks: Lookup<_, Vec<(String, u64)>> = Lookup::default();
     inventory.edit_vms(rows(tables, DISKS), |entry, record| {
         let name = datastore_of(entry).unwrap_or_else(|| record.datastore.clone());
         let bytes = mebibytes(entry, "capacity").map_or(0, DiskSpace::bytes);
@@ -99,7 +100,7 @@ fn shared(
     cluster: &ClusterName,
     usage: &Usage,
 ) -> Option<SharedDatastore> {
-    let mounting: &BTreeSet<String> = &datastore.access.hosts;
+    let mounting: &Interner<String> = &datastore.access.hosts;
     let own = usage.hosts.keys().filter(|host| mounting.contains(*host)).count();
     let is_shared = datastore.is_accessible
         && datastore.access.is_in(&cluster.source)

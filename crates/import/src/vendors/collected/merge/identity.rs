@@ -1,7 +1,6 @@
 //! Finds the collected hosts and VMs that a table row describes.
 
-use std::collections::BTreeMap;
-
+use headroom_model::base::Lookup;
 use headroom_model::model::VmGroup;
 
 use super::{CollectedCluster, MergedCluster};
@@ -13,18 +12,18 @@ pub(super) type Position = (usize, usize);
 
 pub(super) struct CollectedIndex<'a> {
     clusters: &'a [MergedCluster],
-    hosts: BTreeMap<String, Vec<Position>>,
-    vm_names: BTreeMap<String, Vec<Position>>,
-    vm_ids: BTreeMap<String, Vec<Position>>,
+    hosts: Lookup<String, Vec<Position>>,
+    vm_names: Lookup<String, Vec<Position>>,
+    vm_ids: Lookup<String, Vec<Position>>,
 }
 
 impl<'a> CollectedIndex<'a> {
     pub(super) fn new(clusters: &'a [MergedCluster]) -> CollectedIndex<'a> {
         let mut index = CollectedIndex {
             clusters,
-            hosts: BTreeMap::new(),
-            vm_names: BTreeMap::new(),
-            vm_ids: BTreeMap::new(),
+            hosts: Lookup::default(),
+            vm_names: Lookup::default(),
+            vm_ids: Lookup::default(),
         };
         for (cluster, merged) in clusters.iter().enumerate() {
             for (member, host) in merged.cluster.plan.hosts.iter().enumerate() {

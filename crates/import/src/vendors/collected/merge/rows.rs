@@ -11,9 +11,10 @@
 //! A row with a count is expanded into its members only if the first member matches. A *name-only*
 //! host is referenced, but no table describes it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use headroom_document::limits;
+use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::model::{CheckKind, Power, member_name};
 
@@ -33,7 +34,7 @@ pub(super) struct ClusterRows {
     /// By the index of the collected VM.
     pub(super) vms: BTreeMap<usize, Vec<VmRecord>>,
     /// The cluster cells of the matched hosts.
-    aliases: BTreeSet<ClusterName>,
+    aliases: Interner<ClusterName>,
     unmatched_hosts: Vec<HostRecord>,
     unmatched_vms: Vec<VmRecord>,
     /// The table and name of rows that also match another cluster.
@@ -164,12 +165,12 @@ impl RowMatcher<'_> {
 
     /// Takes the VMs that a table places in a collected cluster, but that the collected file lacks.
     fn take_unmatched_vms(&mut self, inventory: &mut Inventory) {
-        let other_clusters: BTreeSet<String> =
+        let other_clusters: Interner<String> =
             inventory.hosts.iter().map(|row| row.cluster.normalized().name).collect();
         let other_hosts = names_and_ids(inventory.hosts.iter());
         inventory.vms.retain(|row| {
             let name = row.cluster.normalized();
-            let mut matches: BTreeSet<usize> =
+            let mut matches: Interner<usize> =
                 self.hosts_of(row).iter().map(|&(cluster, _)| cluster).collect();
             if matches.is_empty()
                 && !runs_on(row, &other_hosts)
@@ -210,11 +211,11 @@ impl RowMatcher<'_> {
     }
 }
 
-fn names_and_ids<'a>(hosts: impl Iterator<Item = &'a HostRecord>) -> BTreeSet<String> {
+fn names_and_ids<'a>(hosts: impl Iterator<Item = &'a HostRecord>) -> Interner<String> {
     hosts.flat_map(|row| [short_name(&row.host.name), short_name(&row.id)]).collect()
 }
 
-fn runs_on(row: &VmRecord, hosts: &BTreeSet<String>) -> bool {
+fn runs_on(row: &VmRecord, hosts: &Interner<String>) -> bool {
     row.vm.current_host(0).is_some_and(|host| hosts.contains(&short_name(host)))
 }
 

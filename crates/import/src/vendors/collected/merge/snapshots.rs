@@ -1,7 +1,6 @@
 //! Handles clusters that were collected more than once, and different clusters with one name.
 
-use std::collections::BTreeSet;
-
+use headroom_model::base::Interner;
 use headroom_model::base::code;
 
 use super::{CollectedCluster, MergedCluster};
@@ -56,7 +55,7 @@ pub(super) fn is_same_cluster(left: &CollectedCluster, right: &CollectedCluster)
 /// Qualifies cluster names with their file where needed, so that different clusters with the same
 /// name are not combined.
 pub(super) fn disambiguate(clusters: &mut [MergedCluster], inventory: &mut Inventory) {
-    let files: BTreeSet<&String> = clusters.iter().map(|merged| &merged.file).collect();
+    let files: Interner<&String> = clusters.iter().map(|merged| &merged.file).collect();
     let has_several_files = files.len() > 1;
     let names: Vec<_> = clusters.iter().map(|merged| merged.cluster.name.normalized()).collect();
 

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::Lookup;
 use headroom_model::model::CheckKind;
 use headroom_model::model::pacemaker::{Resource, ResourceKind};
 
@@ -20,7 +21,7 @@ pub(super) struct ResourceGraph<'a> {
     /// The index in the plan of each resource that is a VM.
     pub(super) vms: BTreeMap<usize, usize>,
     /// The indices of the resources that each ID refers to. IDs inside a clone refer to the clone.
-    ids: BTreeMap<&'a str, Vec<usize>>,
+    ids: Lookup<&'a str, Vec<usize>>,
 }
 
 impl<'a> ResourceGraph<'a> {

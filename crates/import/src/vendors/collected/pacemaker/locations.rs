@@ -6,8 +6,9 @@
 //! *Promotion scores* decide where an instance of a clone can take the promoted role. Both are
 //! keyed by `node.host`, the name in the plan, whereas constraints use `node.name`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::pacemaker::{INFINITY, ResourceKind, add_scores};
 
 use super::super::CollectedCluster;
@@ -44,7 +45,7 @@ pub(super) fn apply_constraints(
     is_opt_in: bool,
 ) {
     // A resource with exclusive discovery runs only on the nodes of such constraints.
-    let mut exclusive: BTreeMap<usize, BTreeSet<&str>> = BTreeMap::new();
+    let mut exclusive: Lookup<usize, Interner<&str>> = Lookup::default();
     let mut applications = 0;
     for constraint in cib.select("configuration/constraints/rsc_location") {
         let in_sets = constraint.select("resource_set/resource_ref").into_iter();

@@ -22,9 +22,10 @@ mod status;
 mod values;
 mod xml;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use headroom_model::base::problem::Problem;
+use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::CheckKind::{Ha, Inventory, Quorum, Restart};
 use headroom_model::model::NoteResult::{Failed, NotExported, Read, Unread};
 use headroom_model::model::pacemaker as stored;
@@ -318,7 +319,7 @@ fn add_vms(
     let enforces_utilization = scheduler != Scheduler::PacemakerDefault;
     // The node capacities that are too small for a VM that is down.
     let mut exhausted = BTreeSet::new();
-    let nodes_in_maintenance: BTreeSet<&str> = nodes
+    let nodes_in_maintenance: Interner<&str> = nodes
         .iter()
         .filter(|node| node.attributes.is_enabled("maintenance"))
         .map(|node| node.name)
@@ -436,7 +437,7 @@ fn set_quorum(
         cluster.note(Quorum, Failed, "The cluster had no quorum when it was collected.");
     }
     if let Some(envelope) = envelope {
-        let names: BTreeMap<&str, &str> = nodes.iter().map(|node| (node.id, node.name)).collect();
+        let names: Lookup<&str, &str> = nodes.iter().map(|node| (node.id, node.name)).collect();
         let state = envelope.optional("qdevice").and_then(|text| text.split_once(':'));
         let is_connected = state.is_some_and(|(_, state)| state.trim() == "Connected");
         let name_of = |id: &str| names.get(id).map(|name| (*name).to_owned());

@@ -14,6 +14,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::Lookup;
 use headroom_model::model::CheckKind;
 use headroom_model::model::pacemaker::{Colocation, Configuration, INFINITY, Resource, add_scores};
 
@@ -181,7 +182,7 @@ fn restarted_by_moves(
         .members
         .values()
         .flat_map(|members| members.windows(2).map(|pair| (pair[0], pair[1])));
-    let mut set_of_resource = BTreeMap::new();
+    let mut set_of_resource = Lookup::default();
     for (set_index, set) in colocated_sets(graph, dependencies.iter()).into_iter().enumerate() {
         set_of_resource.extend(set.into_iter().map(|member| (member, set_index)));
     }

@@ -1,6 +1,6 @@
 //! Lists the CIB's primitives in their order, with the attributes that they inherit.
 
-use std::collections::BTreeMap;
+use headroom_model::base::Lookup;
 
 use super::values::{Attributes, milliseconds};
 use super::xml::Element;
@@ -100,7 +100,7 @@ struct Template<'a> {
 }
 
 struct PrimitiveCollector<'a> {
-    templates: BTreeMap<&'a str, Template<'a>>,
+    templates: Lookup<&'a str, Template<'a>>,
     primitives: Vec<Primitive<'a>>,
 }
 

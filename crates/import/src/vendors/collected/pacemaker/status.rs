@@ -2,7 +2,7 @@
 //!
 //! Source: `lib/pengine/unpack.c` in Pacemaker.
 
-use std::collections::{BTreeMap, BTreeSet};
+use headroom_model::base::{Interner, Lookup};
 
 use super::values::{Attributes, is_true};
 use super::xml::Element;
@@ -20,10 +20,10 @@ const STATUS_AGENT_MISSING: &str = "7";
 #[derive(Default)]
 pub(super) struct Status<'a> {
     /// The transient attributes of each node that is online.
-    pub(super) online: BTreeMap<&'a str, Attributes<'a>>,
+    pub(super) online: Lookup<&'a str, Attributes<'a>>,
     /// Pacemaker Remote nodes.
     pub(super) remote: Vec<&'a str>,
-    resources: BTreeMap<&'a str, History<'a>>,
+    resources: Lookup<&'a str, History<'a>>,
 }
 
 /// The nodes on which a primitive is in each state.
@@ -35,7 +35,7 @@ struct History<'a> {
     in_transit: Vec<&'a str>,
     /// Nodes on which an incoming migration failed.
     failed_arrivals: Vec<&'a str>,
-    banned: BTreeSet<&'a str>,
+    banned: Interner<&'a str>,
     is_banned_everywhere: bool,
 }
 
