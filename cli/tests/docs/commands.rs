@@ -11,7 +11,7 @@ use std::{env, fs};
 
 use serde_json::Value;
 
-use crate::markdown::{self, LineKind};
+use crate::markdown::{self, Line};
 use crate::{read, repository};
 
 #[test]
@@ -78,20 +78,20 @@ fn check_page(path: &str) {
 fn with_actual_output(page: &str, directory: &Path) -> String {
     let (mut rewritten, mut has_command) = (String::new(), false);
     let lines = markdown::lines(page);
-    for (index, &(kind, line)) in lines.iter().enumerate() {
+    for (index, (language, line)) in lines.iter().enumerate() {
         let command = line.strip_prefix("$ ");
         let calls_cli = command.unwrap_or(line).trim().starts_with("headroom ");
-        match (kind, command) {
-            (LineKind::Code("console"), Some(command)) => {
+        match (language.as_deref(), command) {
+            (Some("console"), Some(command)) => {
                 has_command |= calls_cli;
                 assert!(!command.contains(['|', '>']), "`{command}` may fail in PowerShell");
                 let output = abridged(&run(command, directory), &lines[index + 1..]);
                 rewritten += &format!("{line}\n{output}");
             }
-            (LineKind::Code(_), _) if calls_cli => {
+            (Some(_), _) if calls_cli => {
                 panic!("`{line}` is not tested: put it in a console block, after `$ `")
             }
-            (LineKind::Code("console"), None) => {}
+            (Some("console"), None) => {}
             _ => rewritten += &format!("{line}\n"),
         }
     }
@@ -100,9 +100,9 @@ fn with_actual_output(page: &str, directory: &Path) -> String {
 }
 
 /// Cuts an output where the page does, whose lines after the command are `following`.
-fn abridged(output: &str, following: &[(LineKind, &str)]) -> String {
-    let is_output = |(kind, line): &&(LineKind, &str)| {
-        *kind == LineKind::Code("console") && !line.starts_with("$ ")
+fn abridged(output: &str, following: &[Line]) -> String {
+    let is_output = |(language, line): &&Line| {
+        language.as_deref() == Some("console") && !line.starts_with("$ ")
     };
     match following.iter().take_while(is_output).position(|(_, line)| *line == "…") {
         Some(count) => output.split_inclusive('\n').take(count).chain(["…\n"]).collect(),

@@ -3,9 +3,8 @@
 use headroom_document::document::VERSION;
 use serde_json::Value;
 
-use crate::markdown::{self, LineKind};
-use crate::read;
 use crate::references::{assert_none, entries, pages};
+use crate::{markdown, read};
 
 /// Extensions that distinguish a file name, such as `hosts.csv`, from a field path.
 const FILE_EXTENSIONS: [&str; 10] =
@@ -16,13 +15,11 @@ fn field_paths_exist() {
     let (schema, entries) = (schema(), entries());
     let (mut unknown, mut checked) = (Vec::new(), 0);
     for page in pages(&entries) {
-        for (index, (kind, line)) in markdown::lines(&read(page)).into_iter().enumerate() {
-            for span in markdown::code_spans(line).filter(|_| kind == LineKind::Prose) {
-                match exists(&schema, span) {
-                    Some(true) => checked += 1,
-                    Some(false) => unknown.push(format!("{page}:{}: {span}", index + 1)),
-                    None => {}
-                }
+        for (line, span) in markdown::code_spans(&read(page)) {
+            match exists(&schema, &span) {
+                Some(true) => checked += 1,
+                Some(false) => unknown.push(format!("{page}:{line}: {span}")),
+                None => {}
             }
         }
     }

@@ -1,76 +1,81 @@
-//! Scans the subset of Markdown that the manual uses.
+//! Finds the code, the links and the anchors of a page of the manual. Lines count from 1.
 
 use std::collections::BTreeSet;
 
-/// The role of a line in its page.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum LineKind<'a> {
-    /// Text outside code blocks.
-    Prose,
-    /// A line that opens or closes a code block.
-    Fence,
-    /// A line in a code block of this language.
-    Code(&'a str),
+use pulldown_cmark::{CodeBlockKind, CowStr, Event, Options, Parser, Tag, TagEnd};
+
+/// The language of a line's code block, if it is in one, and its text.
+pub type Line<'a> = (Option<CowStr<'a>>, &'a str);
+
+/// The events of a page, each with its first line.
+fn events(page: &str) -> impl Iterator<Item = (usize, Event<'_>)> {
+    let ends = Vec::from_iter(page.match_indices('\n').map(|(end, _)| end));
+    let events = Parser::new_ext(page, Options::ENABLE_TABLES).into_offset_iter();
+    events.map(move |(event, range)| (1 + ends.partition_point(|end| *end < range.start), event))
 }
 
-/// The lines of a page, each with its role.
-pub fn lines(page: &str) -> Vec<(LineKind<'_>, &str)> {
-    let mut language = None;
-    let mut lines = Vec::new();
-    for line in page.lines() {
-        let kind = match line.trim().strip_prefix("```") {
-            Some(info) => {
-                language = language.is_none().then_some(info);
-                LineKind::Fence
+/// The lines of a page.
+pub fn lines(page: &str) -> Vec<Line<'_>> {
+    let (mut lines, mut language) = (Vec::from_iter(page.lines().map(|line| (None, line))), None);
+    for (line, event) in events(page) {
+        match event {
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => language = Some(info),
+            Event::End(TagEnd::CodeBlock) => language = None,
+            Event::Text(text) => {
+                for (own, _) in &mut lines[line - 1..][..text.lines().count()] {
+                    own.clone_from(&language);
+                }
             }
-            None => language.map_or(LineKind::Prose, LineKind::Code),
-        };
-        lines.push((kind, line));
+            _ => {}
+        }
     }
     lines
 }
 
-/// The contents of the code spans in a line of prose.
-pub fn code_spans(line: &str) -> impl Iterator<Item = &str> {
-    line.split('`').skip(1).step_by(2)
+/// The contents of the code spans, each with its line.
+pub fn code_spans(page: &str) -> impl Iterator<Item = (usize, CowStr<'_>)> {
+    events(page).filter_map(|(line, event)| match event {
+        Event::Code(code) => Some((line, code)),
+        _ => None,
+    })
 }
 
-/// The targets of the inline links, images and link definitions in a line of prose.
-pub fn link_targets(line: &str) -> Vec<String> {
-    let text: String = line.split('`').step_by(2).collect();
-    let definition = text
-        .strip_prefix('[')
-        .and_then(|rest| rest.split_once(']'))
-        .and_then(|(_, rest)| rest.strip_prefix(": "));
-    let starts = text.split("](").skip(1).chain(definition);
-    let targets = starts.filter_map(|rest| rest.split([')', ' ']).next());
-    targets.map(str::to_owned).collect()
+/// The code spans and the lines of the code blocks, each with its line.
+pub fn code(page: &str) -> impl Iterator<Item = (usize, CowStr<'_>)> {
+    let in_blocks = (1..).zip(lines(page)).filter(|(_, (language, _))| language.is_some());
+    code_spans(page).chain(in_blocks.map(|(line, (_, code))| (line, code.into())))
+}
+
+/// The targets of the links and images, each with its line.
+pub fn link_targets(page: &str) -> impl Iterator<Item = (usize, CowStr<'_>)> {
+    events(page).filter_map(|(line, event)| match event {
+        Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => {
+            Some((line, dest_url))
+        }
+        _ => None,
+    })
 }
 
 /// The anchors that GitHub gives to the headings of a page.
 pub fn anchors(page: &str) -> BTreeSet<String> {
-    let mut anchors = BTreeSet::new();
-    for (kind, line) in lines(page) {
-        if kind != LineKind::Prose || !line.starts_with('#') {
-            continue;
-        }
-        let title = line.trim_start_matches('#').trim().to_lowercase();
-        let slug_chars = title.chars().filter(|&c| c.is_alphanumeric() || " -_".contains(c));
-        let slug = slug_chars.collect::<String>().replace(' ', "-");
-        let (mut anchor, mut repeats) = (slug.clone(), 0);
-        while !anchors.insert(anchor) {
-            repeats += 1;
-            anchor = format!("{slug}-{repeats}");
+    let (mut anchors, mut title) = (BTreeSet::new(), String::new());
+    for (_, event) in events(page) {
+        match event {
+            Event::Start(Tag::Heading { .. }) => title.clear(),
+            Event::Text(text) | Event::Code(text) => title += &text.to_lowercase(),
+            Event::End(TagEnd::Heading(_)) => {
+                title.retain(|c| c.is_alphanumeric() || " -_".contains(c));
+                let slug = title.replace(' ', "-");
+                let (mut anchor, mut repeats) = (slug.clone(), 0);
+                while !anchors.insert(anchor) {
+                    repeats += 1;
+                    anchor = format!("{slug}-{repeats}");
+                }
+            }
+            _ => {}
         }
     }
     anchors
-}
-
-#[test]
-fn links_are_found_outside_code_spans() {
-    let line = "![a](a.jpg), [`b`](../b.md#c \"title\") and `list[0](d)`";
-    assert_eq!(link_targets(line), ["a.jpg", "../b.md#c"]);
-    assert_eq!(link_targets("[e]: e.md"), ["e.md"]);
 }
 
 #[test]

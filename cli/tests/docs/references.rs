@@ -2,8 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::markdown::{self, LineKind};
-use crate::{read, repository};
+use crate::{markdown, read, repository};
 
 /// The pages of the manual outside `docs/`.
 const OTHER_PAGES: [&str; 4] = ["README.md", "CONTRIBUTING.md", "CHANGELOG.md", "src/js/README.md"];
@@ -38,16 +37,11 @@ fn file_paths_exist() {
     let entries = entries();
     let (mut missing, mut checked) = (Vec::new(), 0);
     for page in pages(&entries) {
-        for (index, (kind, line)) in markdown::lines(&read(page)).into_iter().enumerate() {
-            let code = match kind {
-                LineKind::Prose => markdown::code_spans(line).collect(),
-                LineKind::Code(_) => vec![line],
-                LineKind::Fence => continue,
-            };
-            for path in code.into_iter().flat_map(paths) {
+        for (line, code) in markdown::code(&read(page)) {
+            for path in paths(&code) {
                 match exists(path, &entries) {
                     Some(true) => checked += 1,
-                    Some(false) => missing.push(format!("{page}:{}: {path}", index + 1)),
+                    Some(false) => missing.push(format!("{page}:{line}: {path}")),
                     None => {}
                 }
             }
@@ -84,16 +78,12 @@ struct Link {
 fn relative_links() -> Vec<Link> {
     let mut links = Vec::new();
     for page in pages(&entries()) {
-        for (index, (kind, line)) in markdown::lines(&read(page)).into_iter().enumerate() {
-            if kind != LineKind::Prose {
-                continue;
-            }
-            let targets = markdown::link_targets(line);
+        for (line, target) in markdown::link_targets(&read(page)) {
             // A colon marks a URL scheme.
-            for target in targets.iter().filter(|target| !target.contains(':')) {
+            if !target.contains(':') {
                 let mut parts = target.splitn(2, '#');
                 links.push(Link {
-                    source: format!("{page}:{}: {target}", index + 1),
+                    source: format!("{page}:{line}: {target}"),
                     path: resolve(page, parts.next().unwrap()),
                     anchor: parts.next().map(str::to_owned),
                 });

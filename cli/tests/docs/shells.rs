@@ -5,9 +5,8 @@
 use std::collections::BTreeSet;
 use std::process::Command;
 
-use crate::markdown::{self, LineKind};
-use crate::read;
 use crate::references::{assert_none, entries, pages};
+use crate::{markdown, read};
 
 /// Examples with these words are for Unix only: completions name their shell, and the node exporter
 /// does not run on Windows.
@@ -44,15 +43,10 @@ fn examples() -> BTreeSet<String> {
         examples.extend(words.filter(|word| is_list_of_sizes(word)).map(str::to_owned));
     }
     for page in pages(&entries()).filter(|page| *page != "CHANGELOG.md") {
-        for (kind, line) in markdown::lines(&read(page)) {
-            let pieces = match kind {
-                LineKind::Prose => markdown::code_spans(line).collect(),
-                _ => vec![line.trim_start_matches([' ', '$', '-'])],
-            };
-            for code in pieces {
-                let option = (code.starts_with("--") && is_list_of_sizes(code)).then_some(code);
-                examples.extend(code.strip_prefix("headroom ").or(option).map(str::to_owned));
-            }
+        for (_, code) in markdown::code(&read(page)) {
+            let command = code.trim_start_matches([' ', '$', '-']).strip_prefix("headroom ");
+            let option = (code.starts_with("--") && is_list_of_sizes(&code)).then_some(&*code);
+            examples.extend(command.or(option).map(str::to_owned));
         }
     }
     examples.retain(|example| !UNIX_ONLY.iter().any(|words| example.contains(words)));
