@@ -15,7 +15,7 @@ pub fn all(matches: &ArgMatches, output: &Output) -> Vec<Message> {
     for id in arguments.ids().map(|id| id.as_str()) {
         let values = arguments.try_get_raw(id).ok().flatten().into_iter().flatten();
         notes.extend(values.filter_map(|value| value.to_str()).filter_map(|value| match id {
-            "link" | "link_speed" => swapped_links(value),
+            "link" | "link_speed" | "link-speed" => swapped_links(value),
             "output" => other_file_type(Path::new(value), output),
             _ => None,
         }));

@@ -12,6 +12,7 @@ mod confirmation;
 mod estimate;
 mod explain;
 mod export;
+mod flags;
 mod fleet;
 mod format;
 mod input;

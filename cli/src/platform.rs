@@ -48,6 +48,11 @@ pub fn parser() -> impl TypedValueParser<Value = Selected> {
     suggesting(names, parse)
 }
 
+/// The same parser, for only the key.
+pub fn key_parser() -> impl TypedValueParser<Value = String> {
+    parser().map(|(key, _)| key.to_owned())
+}
+
 /// Reads a key, or an everyday name with an optional version.
 pub fn parse(text: &str) -> Result<Selected, String> {
     let typed = compact(text);

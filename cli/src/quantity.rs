@@ -3,46 +3,24 @@
 use std::time::Duration;
 
 use headroom_model::units::{
-    BitRate, ByteRate, DiskSpace, Mark, Megahertz, Memory, Plausible, parse_byte_rate,
-    parse_cpu_load, parse_disk_space, parse_links, parse_megahertz, parse_memory_within,
-    read_decimal, seconds,
+    BitRate, Megahertz, Memory, parse_cpu_load, parse_duration, parse_links, parse_memory,
 };
 
 /// Parses the memory of a VM, such as `64G`, `64 GB` or `64GiB`, which all mean 64 GiB.
 pub fn memory(text: &str) -> Result<Memory, String> {
-    memory_within(text, Plausible::VM_MEMORY)
-}
-
-/// Like [`memory`], for a host or a total.
-pub fn memory_within(text: &str, plausible: Plausible) -> Result<Memory, String> {
     check_memory_unit(text)?;
-    positive(parse_memory_within(text, Memory::ZERO, plausible).map_err(|error| error.to_string())?)
+    positive(parse_memory(text, Memory::ZERO).map_err(|error| error.to_string())?)
 }
 
 /// Rejects an amount of memory without a unit.
 pub fn check_memory_unit(text: &str) -> Result<(), String> {
-    check_not_bytes(text)?;
     check_sign_and_unit(text, ["GiB", "MiB"])
-}
-
-/// Parses disk space such as `500GB` (10^9 bytes each) or `2 TiB`.
-pub fn disk_space(text: &str) -> Result<DiskSpace, String> {
-    check_not_bytes(text)?;
-    check_sign_and_unit(text, ["GB", "TB"])?;
-    let space = parse_disk_space(text, DiskSpace::default()).map_err(|error| error.to_string())?;
-    positive(space)
 }
 
 /// Parses the CPU load of a cluster, such as `280GHz`.
 pub fn cpu_load(text: &str) -> Result<Megahertz, String> {
     check_sign_and_unit(text, ["GHz", "MHz"])?;
     positive(parse_cpu_load(text).map_err(|error| error.to_string())?)
-}
-
-/// Parses a clock speed, such as `2.8GHz`.
-pub fn frequency(text: &str) -> Result<Megahertz, String> {
-    check_sign_and_unit(text, ["GHz", "MHz"])?;
-    positive(parse_megahertz(text).map_err(|error| error.to_string())?)
 }
 
 /// Parses links such as `2.5`, `10GbE` or `2x25G`, with their number if it is given.
@@ -54,35 +32,10 @@ pub fn links(text: &str) -> Result<(Option<u32>, BitRate), String> {
     Ok((count, positive(speed)?))
 }
 
-/// Parses a throughput such as `200MB/s` or `1.6 Gbit/s`.
-pub fn throughput(text: &str) -> Result<ByteRate, String> {
-    check_sign_and_unit(text, ["MB/s", "Mbit/s"])?;
-    positive(parse_byte_rate(text).map_err(|error| error.to_string())?)
-}
-
 /// Parses a duration such as `500ms`, `1.5 s`, `10min` or `1h 30m`.
 pub fn duration(text: &str) -> Result<Duration, String> {
     check_sign_and_unit(text, ["s", "ms"])?;
-    let invalid = || "Enter a duration such as 500ms, 30s, 10min or 2h.".to_owned();
-    let (mut rest, mut total) = (text.trim(), 0.0);
-    while !rest.is_empty() {
-        let (number, tail) = rest.split_at(rest.find(char::is_alphabetic).ok_or_else(invalid)?);
-        let end = tail.find(|c: char| !c.is_alphabetic());
-        let (unit, tail) = tail.split_at(end.unwrap_or(tail.len()));
-        let unit_seconds = match unit.to_lowercase().as_str() {
-            "ms" | "msec" | "millisecond" | "milliseconds" => 0.001,
-            "s" | "sec" | "secs" | "second" | "seconds" => 1.0,
-            "m" | "min" | "mins" | "minute" | "minutes" => 60.0,
-            "h" | "hr" | "hour" | "hours" => 3600.0,
-            _ => return Err(invalid()),
-        };
-        // Nobody gives a time in thousandths of a millisecond, or in thousands of a larger unit.
-        let mark = if unit_seconds < 1.0 { Mark::Thousands } else { Mark::Decimal };
-        total +=
-            unit_seconds * read_decimal(&mark.apply(number.trim())).ok_or_else(invalid)?.to_f64();
-        rest = tail;
-    }
-    positive(seconds(total))
+    positive(parse_duration(text)?)
 }
 
 /// Parses a positive integer.
@@ -113,17 +66,29 @@ fn check_not_bytes(text: &str) -> Result<(), String> {
     }
 }
 
-/// Rejects a negative value, and a bare number, which could be in either of the two units.
-fn check_sign_and_unit(text: &str, [unit, other_unit]: [&str; 2]) -> Result<(), String> {
+/// Rejects a negative value, and a bare number.
+fn check_sign_and_unit(text: &str, units: [&str; 2]) -> Result<(), String> {
     let text = text.trim();
-    let is_bare = !text.is_empty() && text.chars().all(|c| c.is_ascii_digit() || ".,".contains(c));
-    if text.starts_with(['-', '−']) || (is_bare && text.chars().all(|c| "0.,".contains(c))) {
+    if text.starts_with(['-', '−']) || !text.is_empty() && is_made_of(text, "0.,") {
         return Err(NOT_POSITIVE.to_owned());
     }
-    if is_bare {
+    check_unit(text, units)
+}
+
+/// Rejects a bare number other than zero, which could be in either of the two units.
+pub fn check_unit(text: &str, [unit, other_unit]: [&str; 2]) -> Result<(), String> {
+    let text = text.trim();
+    if unit.ends_with('B') {
+        check_not_bytes(text)?;
+    }
+    if is_made_of(text, "0123456789.,") && !is_made_of(text, "0.,") {
         return Err(format!("The unit is missing. Enter {text}{unit} or {text}{other_unit}."));
     }
     Ok(())
+}
+
+fn is_made_of(text: &str, characters: &str) -> bool {
+    text.chars().all(|c| characters.contains(c))
 }
 
 /// Reads a number of hosts, which may be 0.

@@ -14,7 +14,17 @@ use crate::tidy::{CORE, PROGRAMS, expect_none, files};
 const LAYERS: [(&str, &[&str]); 8] = [
     (
         "crates/model/src",
-        &["sorting", "units", "model", "base", "settings", "edit", "update", "presentation"],
+        &[
+            "sorting",
+            "units",
+            "model",
+            "base",
+            "settings",
+            "edit",
+            "form",
+            "update",
+            "presentation",
+        ],
     ),
     (
         "crates/solver/src",

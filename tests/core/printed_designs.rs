@@ -30,11 +30,10 @@ fn workload(platform: PlatformId, (count, gib): (u32, u64), gigabytes: u64) -> P
 
 fn request(gib: u64, drives: Option<(u32, u64)>) -> Request {
     let (mut request, mut details) = (Request::default(), HostDetails::default());
-    request.hosts.push(HostModel { memory: Memory::from_gib(gib), cores: 32 });
     (details.drives, details.drive_size) =
         drives.map(|(count, size)| (count, DiskSpace::from_gigabytes(size))).unzip();
     request.is_hyperconverged = drives.is_some();
-    request.host_details.push(details);
+    request.hosts.push(HostModel { memory: Memory::from_gib(gib), cores: 32, details });
     request
 }
 
@@ -79,14 +78,14 @@ fn random_case(seed: u64) -> (Plan, Request) {
             disk: plan.vms[0].disk,
             ..desktops
         });
-        request.host_details[0].gpus = Some(pick(&[6, 8]) as u32);
+        request.hosts[0].details.gpus = Some(pick(&[6, 8]) as u32);
     }
     (plan, request)
 }
 
 /// The cluster that an administrator enters: the inputs of the sizing, and the steps in `words`.
 fn build(vms: &Plan, request: &Request, hosts: u64, words: &str) -> Plan {
-    let (model, details) = (request.hosts[0], request.host_details[0]);
+    let (model, details) = (request.hosts[0], request.hosts[0].details);
     let row = Size {
         row: 0,
         count: hosts as u32,
@@ -150,7 +149,7 @@ fn each_design_has_its_status_and_no_host_too_many() {
         if design.clusters.len() > 1 {
             continue;
         }
-        let details = request.host_details[0];
+        let details = request.hosts[0].details;
         for (count, applies) in kinds.iter_mut().zip([
             request.two_rooms,
             details.gpus.is_some(),
@@ -276,7 +275,7 @@ fn storage_spaces_direct_keeps_the_supported_drives_and_capacity() {
 #[test]
 fn the_gpus_set_the_count_and_the_headroom() {
     let (mut plan, mut request) = (workload(Vsphere8, (18, 8), 50), request(512, None));
-    (plan.vms[0].gpu_parts, request.host_details[0].gpus) = (1, Some(4));
+    (plan.vms[0].gpu_parts, request.hosts[0].details.gpus) = (1, Some(4));
     // Five hosts have 20 GPUs, and one more is the spare.
     let sized = design(&plan, &request);
     assert_eq!((sized.hosts(), sized.limit.resource), (6, Resource::Gpu));

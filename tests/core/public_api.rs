@@ -53,7 +53,7 @@ fn estimates_a_migration() {
 #[test]
 fn sizes_a_cluster() {
     let mut request = sizing::Request::default();
-    request.hosts.push(HostModel { memory: Memory::from_gib(128), cores: 32 });
+    request.hosts.push(HostModel::new(Memory::from_gib(128), 32));
     let sizing = sizing::size(&[plan()], &request, Effort::INTERACTIVE).unwrap();
     assert_eq!(sizing.options[0].design.as_ref().unwrap().hosts(), 3);
 }

@@ -52,6 +52,18 @@ pub use requests::{
     InventoryRequests, ModulePart, RequestSet, StartupRequests, UsualRequests, ViewRequests,
 };
 
+/// The key of the first invalid input in an address of the view `size` or `calculator`, as the forms read it.
+/// The CLI's tests compare the interfaces with it.
+#[cfg(not(target_arch = "wasm32"))]
+pub fn invalid_input(view: &str, params: &[(String, String)]) -> Option<String> {
+    use report::migration::{calculator::calculate, inputs::InputTexts};
+    if view == "size" {
+        return views::sizing::invalid_input(params);
+    }
+    let texts = InputTexts::from_params(params, headroom_model::model::PlatformId::ASSUMED);
+    Some(calculate(&texts, None).err()?.first()?.0.clone())
+}
+
 /// Starts the UI.
 pub fn start(config: WorkerConfig, load_ui: UiLoader) {
     browser::worker::configure(config);

@@ -183,7 +183,7 @@ fn open_inputs(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
         overrides.apply(vec![&mut empty])?;
         return Ok(vec![empty]);
     }
-    let expects_vms = arguments.options.request()?.totals.is_none();
+    let expects_vms = !arguments.options.has("totals");
     let query = clusters::Query { names: &arguments.cluster, expects_vms, ..Default::default() };
     let input = query.find(&arguments.files, &overrides)?;
     if let Some(error) = input.history.unconfirmed_update().filter(|_| arguments.save.is_some()) {

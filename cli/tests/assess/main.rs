@@ -18,6 +18,7 @@ mod downtime;
 mod estimate;
 mod first_attempts;
 mod fleet_sequences;
+mod inputs;
 mod inventories;
 mod kubevirt;
 mod layout;

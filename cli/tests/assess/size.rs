@@ -110,7 +110,7 @@ fn errors_name_the_invalid_option_or_vm() {
         ("--host|512GiB,32|--drives|4|--drives|6", "once for each --host"),
         ("--host|512GiB,32|--storage|tape", "hyperconverged"),
         ("--host|512GiB,32|--totals|10,40,160GiB", "120,960GiB,480"),
-        ("--host|512GiB,32|--data-reduction|0.5", "data reduction"),
+        ("--host|512GiB,32|--data-reduction|0.5", "--data-reduction"),
         ("--host|512GiB,32|--exclude|mail*", "mail*"),
         ("--host|512GiB,32|--core-price|1|--core-price|2", "--core-price"),
         ("--host|512GiB,32|--host|1TiB,32|--save|x.json", "--save"),

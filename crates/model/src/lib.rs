@@ -7,6 +7,7 @@
 
 pub mod base;
 pub mod edit;
+pub mod form;
 pub mod model;
 pub mod presentation;
 pub mod settings;

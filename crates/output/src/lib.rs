@@ -14,6 +14,7 @@
 
 pub mod estimate;
 pub mod export;
+mod form;
 pub mod import;
 pub mod logs;
 #[cfg(feature = "schema")]

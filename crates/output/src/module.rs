@@ -10,12 +10,12 @@ use schemars::transform::RecursiveTransform;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Value, json};
 
-use super::estimate::{EstimateInput, EstimateReport};
+use super::estimate::{EstimateReport, input_schema};
 use super::export::{Exported, KINDS};
 use super::report::{
     self, FailoverCapacity, Migration, Opened, OpenedClusters, Options, Part, Placement,
 };
-use super::sizing::{Sizing, SizingOptions};
+use super::sizing::{Sizing, SizingCorePrice, option_schemas};
 use headroom_document::document::add_integer_bounds;
 
 /// A plan file of any version.
@@ -75,8 +75,7 @@ pub fn schema() -> Value {
     let mut inputs = settings.clone().into_generator();
     inputs.subschema_for::<Options>();
     inputs.subschema_for::<ExportKind>();
-    inputs.subschema_for::<SizingOptions>();
-    inputs.subschema_for::<EstimateInput>();
+    inputs.subschema_for::<SizingCorePrice>();
     inputs.subschema_for::<super::what_if::ClusterChange>();
     let mut outputs = settings.for_serialize().into_generator();
     outputs.subschema_for::<Part<FailoverCapacity>>();
@@ -94,6 +93,8 @@ pub fn schema() -> Value {
     outputs.subschema_for::<HeadroomError>();
     let mut definitions = inputs.take_definitions(true);
     definitions.append(&mut outputs.take_definitions(true));
+    let requests = option_schemas().into_iter().chain([("EstimateInput", input_schema())]);
+    definitions.extend(requests.map(|(name, schema)| (name.to_owned(), schema)));
     definitions.retain(|name, _| report_definitions.get(name).is_none());
     let mut schema = json!({
         "$schema": "https://json-schema.org/draft/2020-12/schema",

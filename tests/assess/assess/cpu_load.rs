@@ -87,7 +87,7 @@ fn advice_and_sizing_provide_for_the_load() {
     assert_eq!(fixes.actions[0].then.plan.host_count(), 4);
     assert_eq!(cpu_check_state(&fixes.actions[0].then.plan), CheckState::Pass);
     let mut request = Request::default();
-    request.hosts.push(HostModel { memory: Memory::from_gib(1024), cores: 16 });
+    request.hosts.push(HostModel::new(Memory::from_gib(1024), 16));
     let sizing = size(&[plan], &request, Effort::QUICK).unwrap();
     // Hosts of 40 GHz take 32 GHz at the default target.
     let design = sizing.options[0].design.as_ref().unwrap();
@@ -97,7 +97,7 @@ fn advice_and_sizing_provide_for_the_load() {
 #[test]
 fn the_bare_minimum_leaves_new_storage_its_cores() {
     let mut request = Request::default();
-    request.hosts.push(HostModel { memory: Memory::from_gib(1024), cores: 16 });
+    request.hosts.push(HostModel::new(Memory::from_gib(1024), 16));
     request.platforms.push(PlatformId::Proxmox);
     request.storage = Some(headroom_model::model::StorageKind::Ceph);
     let sizing = size(&[plan_with_load(144, 4, false)], &request, Effort::QUICK).unwrap();

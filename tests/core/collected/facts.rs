@@ -111,7 +111,7 @@ fn a_rule_with_one_vm_per_host_needs_no_purchase() {
     separate(&mut plan, 4);
     assert!(fixes(&plan)[0].starts_with("Accept that each of app1"));
     let mut request = Request::default();
-    request.hosts.push(HostModel { memory: Memory::from_gib(512), cores: 32 });
+    request.hosts.push(HostModel::new(Memory::from_gib(512), 32));
     let design =
         size(&[plan], &request, Effort::THOROUGH).unwrap().options.remove(0).design.unwrap();
     assert_eq!(design.hosts(), 5);

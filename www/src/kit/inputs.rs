@@ -1,8 +1,6 @@
 //! Text inputs and their parsers, for forms that do not edit the open plan.
 
 pub use headroom_model::edit::typed::parse::{cpu_count, integer, memory};
-use headroom_model::model::bounds::MAX_HOST_MEMORY;
-use headroom_model::units::Memory;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -133,9 +131,4 @@ impl<'a> TextInput<'a> {
             </>
         }
     }
-}
-
-/// Parses the memory of a host.
-pub fn host_memory(text: &str) -> Result<Memory, String> {
-    memory(text, MAX_HOST_MEMORY)
 }

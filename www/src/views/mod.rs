@@ -20,7 +20,7 @@ mod problems;
 mod qr_code;
 pub mod readiness;
 mod report_layout;
-mod sizing;
+pub mod sizing;
 mod start;
 mod three_answers;
 mod tolerance;

@@ -36,7 +36,7 @@ impl Inputs {
         };
         let (mut sources, mut all) = (Vec::new(), None);
         if !arguments.files.is_empty() {
-            let expects_vms = !arguments.options.has_totals()
+            let expects_vms = !arguments.options.has("totals")
                 && arguments.onto.iter().any(|onto| onto != Path::new(SAME));
             let (required, accepted) = (arguments.require, &arguments.requirement.accept);
             let query = Query { expects_vms, required, accepted, ..Query::default() };
@@ -115,7 +115,7 @@ fn target(onto: &Path, all: Option<&Selection>, readings: &Readings) -> Result<O
     if is_size && !is_file && all.is_none_or(|all| position(all, &name).is_err()) {
         let size = parse_hosts(&name)
             .map_err(|fix| Message::error(format!("--onto {name} is invalid. {fix}")))?;
-        let mut plan = typed_hosts(size.count, HostModel { memory: size.memory, cores: size.cpus });
+        let mut plan = typed_hosts(size.count, HostModel::new(size.memory, size.cpus));
         plan.hosts[0].gpu_parts = Some(size.gpus).filter(|gpus| *gpus > 0);
         return Ok(Opened { plan, problems: Vec::new(), kind: Kind::Document });
     }

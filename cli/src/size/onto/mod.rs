@@ -29,7 +29,7 @@ fn keep_present_clocks(requests: &mut [sizing::Request], inputs: &Inputs) {
     for (request, _) in
         requests.iter_mut().zip(&inputs.targets).filter(|(_, target)| is_present(target))
     {
-        request.host_details.iter_mut().for_each(|details| details.clock = None);
+        request.given_hosts.clock = None;
     }
 }
 
@@ -40,7 +40,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let requests = (0..count).map(|index| arguments.options.onto_request(index, count));
     let mut requests = requests.collect::<Result<Vec<_>, _>>()?;
     let inputs = Inputs::open(arguments)?;
-    if arguments.options.has_one_clock() {
+    if arguments.options.texts("clock").len() == 1 {
         keep_present_clocks(&mut requests, &inputs);
     }
     let plans = Vec::from_iter(inputs.sources.iter().map(|source| source.plan.clone()));
@@ -143,7 +143,7 @@ fn check_options(arguments: &Arguments) -> Result<(), Message> {
              one of them."
         )));
     }
-    if arguments.options.keeps_separate()
+    if arguments.options.has("separate")
         && let Some(onto) = arguments.onto.iter().find(|onto| onto.as_os_str() != SAME)
     {
         return Err(Message::error(format!(

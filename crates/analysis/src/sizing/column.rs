@@ -11,7 +11,7 @@ use super::errors::no_vms;
 use super::exclude::{RESOURCE_BRIDGE, is_excluded};
 use super::onto::{Fit, Onto, Target, size_onto, typed_hosts};
 use super::prices::Price;
-use super::request::{Grouping, HostModel, Request};
+use super::request::{Grouping, HostDetails, HostModel, Request};
 use super::{Sizing, default_effort, size};
 
 /// The hosts of a column.
@@ -74,7 +74,8 @@ impl Columns {
     }
 
     fn counted(plans: &[Plan], model: HostModel, request: &Request) -> Result<Columns, Problem> {
-        let request = &Request { grouping: Some(Grouping::Merged), ..request.clone() };
+        let (grouping, given_hosts) = (Some(Grouping::Merged), model.details);
+        let request = &Request { grouping, given_hosts, ..request.clone() };
         let counting = Request { hosts: vec![model], ..request.clone() };
         let count = size(plans, &counting, default_effort(plans))?;
         let design = count.options.first().ok_or_else(no_vms)?.design.as_ref();
@@ -103,7 +104,7 @@ impl Columns {
 /// The request without what describes new hardware or software.
 fn for_today(request: &Request) -> Request {
     Request {
-        host_details: Vec::new(),
+        given_hosts: HostDetails::default(),
         platforms: Vec::new(),
         versions: Vec::new(),
         min_hosts: None,

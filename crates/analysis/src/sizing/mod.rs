@@ -48,7 +48,9 @@ pub use onto::{
     exceeded_margins, size_onto, storage_name, typed_hosts,
 };
 pub use prices::Price;
-pub use request::{Grouping, HYPERCONVERGED, HostDetails, HostModel, Request, STORAGE_KINDS};
+pub use request::{
+    Grouping, HYPERCONVERGED, HostDetails, HostModel, MERGED, Request, SEPARATE, STORAGE_KINDS,
+};
 pub use separate::{SourceCluster, differing_datacenters, separate_requests};
 pub use template::Parameter;
 pub use totals::Totals;
@@ -106,8 +108,6 @@ pub struct SizingOption {
     pub version: Option<PlatformVersion>,
     /// The host model.
     pub host: HostModel,
-    /// Its details, as requested.
-    pub details: HostDetails,
     /// The design, or why there is none.
     pub design: Result<Design, Problem>,
     /// The cluster that it replaces, if several stay separate.
@@ -151,7 +151,7 @@ impl SizingOption {
 /// let mut plan = Plan::empty("Today", PlatformId::Vsphere8);
 /// plan.vms.push(VmGroup { count: 60, ..VmGroup::new("vm", Memory::from_gib(16), 4) });
 /// let mut request = Request::default();
-/// request.hosts.push(HostModel { memory: Memory::from_gib(512), cores: 32 });
+/// request.hosts.push(HostModel::new(Memory::from_gib(512), 32));
 ///
 /// let sizing = size(&[plan], &request, Effort::THOROUGH)?;
 /// let design = sizing.options[0].design.clone()?;
@@ -238,15 +238,14 @@ fn size_together(
     let mut options = Vec::new();
     for (platform, version) in platforms {
         let key = version.map_or(platform.facts().key, PlatformVersion::key);
-        for (index, &host) in request.hosts.iter().enumerate() {
-            let details = request.host_details.get(index).copied().unwrap_or_default();
-            let template = Template::new(&workload, request, key, host, details);
+        for &host in &request.hosts {
+            let template = Template::new(&workload, request, key, host);
             let design = template.and_then(|template| {
                 budget::within(budget::verdict_limit(effort), || {
-                    Design::new(template, &workload, (request, details.price), effort)
+                    Design::new(template, &workload, (request, host.details.price), effort)
                 })
             });
-            options.push(SizingOption { platform, version, host, details, design, cluster: None });
+            options.push(SizingOption { platform, version, host, design, cluster: None });
             progress(options.len(), total);
         }
     }
@@ -306,7 +305,7 @@ fn platforms(
 
 /// A sentence that describes the scope of the cost. `None` if the request has no prices.
 fn price_assumption(request: &Request) -> Option<String> {
-    let has_host_prices = request.host_details.iter().any(|details| details.price.is_some());
+    let has_host_prices = request.has_host_prices();
     let has_core_prices = request.core_price.is_some() || !request.core_prices.is_empty();
     let years = headroom_model::base::words::counted(
         request.license_years.unwrap_or(1).into(),

@@ -39,7 +39,7 @@ impl Price {
         let clusters = || [first].into_iter().chain(others);
         let hosts = clusters().flat_map(|plan| &plan.hosts);
         let licensed_cores = licensed_cores(first, hosts.map(|host| (host.cores, host.count)));
-        let host_price = request.host_details.first().and_then(|details| details.price);
+        let host_price = request.given_hosts.price;
         let bought = clusters().filter(|_| are_new).map(Plan::host_count).sum();
         let has_price = request.core_price_on(first.platform).is_some() || are_new;
         Price {
@@ -78,8 +78,7 @@ pub(super) fn cost(
     cores: u64,
 ) -> Option<Money> {
     let core_price = request.core_price_on(platform);
-    let is_host_price_missing =
-        host_price.is_none() && request.host_details.iter().any(|details| details.price.is_some());
+    let is_host_price_missing = host_price.is_none() && request.has_host_prices();
     let is_core_price_missing = core_price.is_none() && !request.core_prices.is_empty();
     host_price.or(core_price).filter(|_| !is_host_price_missing && !is_core_price_missing)?;
     let subtotal = |price: Option<Money>, number: u64| price.unwrap_or_default().times(number);
@@ -88,11 +87,16 @@ pub(super) fn cost(
 }
 
 impl Request {
+    /// Whether any host model has a price.
+    pub(super) fn has_host_prices(&self) -> bool {
+        self.hosts.iter().any(|host| host.details.price.is_some())
+    }
+
     /// The request for [`size_onto`](super::size_onto), which takes no prices.
     #[must_use]
     pub(crate) fn without_prices(&self) -> Request {
         let mut request = self.clone();
-        request.host_details.iter_mut().for_each(|details| details.price = None);
+        request.given_hosts.price = None;
         request.core_prices.clear();
         (request.core_price, request.license_years) = (None, None);
         request

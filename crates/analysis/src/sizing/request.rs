@@ -1,15 +1,30 @@
 //! The input of a sizing.
 
+use headroom_model::amount;
+use headroom_model::base::code::INVALID_SIZING_REQUEST;
 use headroom_model::base::problem::Problem;
-use headroom_model::model::{PlatformId, PlatformVersion, Protection, StorageKind};
+use headroom_model::form::{ABOVE_ZERO, Form, Input, Kind, MAX_COUNT, NO_LIMIT};
+use headroom_model::model::bounds::{MAX_CPUS, MAX_HOST_MEMORY, MAX_VMS};
+use headroom_model::model::{
+    PlatformId, PlatformVersion, Protection, SizingInput as Key, StorageKind,
+};
 use headroom_model::settings::choices::Choice;
+use headroom_model::units::money::MAX_PRICE;
 use headroom_model::units::{CpuRatio, DiskSpace, Megahertz, Memory, Money, Percent};
+use serde::{Deserialize, Serialize};
 
 use super::errors::invalid;
 use super::totals::Totals;
 
+const MAX_HOST_GIB: f64 = (MAX_HOST_MEMORY.kib() >> 20) as f64;
+
 /// The storage key that selects each platform's own distributed storage.
 pub const HYPERCONVERGED: &str = "hyperconverged";
+/// The key of [`Grouping::Separate`].
+pub const SEPARATE: &str = "separate";
+/// The key of [`Grouping::Merged`].
+pub const MERGED: &str = "merged";
+const DISK_SPACES: [&str; 2] = ["used", "provisioned"];
 
 /// The storage types that can be sized. Replicated local disks would need replica hosts for each VM.
 pub const STORAGE_KINDS: &[StorageKind] = &[
@@ -22,17 +37,26 @@ pub const STORAGE_KINDS: &[StorageKind] = &[
     StorageKind::Longhorn,
 ];
 
-/// The size of a host to buy.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+/// A host to buy.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HostModel {
     /// Installed memory.
     pub memory: Memory,
     /// Physical cores in all sockets.
     pub cores: u32,
+    /// Its optional properties.
+    pub details: HostDetails,
+}
+
+impl HostModel {
+    /// A model without details.
+    pub fn new(memory: Memory, cores: u32) -> HostModel {
+        HostModel { memory, cores, details: HostDetails::default() }
+    }
 }
 
 /// The optional properties of a host model. Start from [`HostDetails::default`].
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct HostDetails {
     /// The clock speed of a core.
@@ -48,7 +72,7 @@ pub struct HostDetails {
 }
 
 /// What becomes of several clusters.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Grouping {
     /// Each gets a result of its own.
     Separate,
@@ -59,13 +83,13 @@ pub enum Grouping {
 /// The requirements for the new cluster. Start from [`Request::default`].
 ///
 /// A setting that is `None` comes from the first plan, or else has the default that the result lists.
-#[derive(Debug, Clone, Default, PartialEq)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Request {
     /// The host models to compare. At least one is required, unless the hosts are given.
     pub hosts: Vec<HostModel>,
-    /// The details of each host model, in the same order. Empty if no model has details.
-    pub host_details: Vec<HostDetails>,
+    /// The details of all hosts, if those are given. A host model has its own.
+    pub given_hosts: HostDetails,
     /// The platforms to compare. Without these and `versions`, that of the first plan is used.
     pub platforms: Vec<PlatformId>,
     /// Platform versions to compare, after `platforms`.
@@ -123,6 +147,95 @@ pub struct Request {
     pub license_years: Option<u32>,
 }
 
+#[rustfmt::skip]
+impl Form for Request {
+    type Key = Key;
+    const CODE: u16 = INVALID_SIZING_REQUEST;
+    const INPUTS: &'static [Input<Self>] = &[
+        Input::new(Some(Key::Platforms), "platform", "platforms", "Platform", Kind::Platform(Self::add_platform))
+            .about("Keys of platforms or their versions, or of a cluster manager such as `kubevirt` or `ovirt`. Default: the platform of the first plan.").list(),
+        Input::new(Some(Key::Failures), "tolerate", "tolerate", "Host failures", amount!(tolerate, COUNT, 0.0..=MAX_COUNT))
+            .about("Host failures to survive. Default: the target of the first plan."),
+        Input::new(None, "two-rooms", "twoRooms", "Two rooms", Kind::Switch(|request: &mut Self| request.two_rooms = true))
+            .about("Whether the hosts are in two rooms, and must survive the loss of one. It replaces `tolerate`."),
+        Input::new(Some(Key::Grouping), "separate", "clusters", "Clusters", Kind::Keyword(|| vec![SEPARATE, MERGED], Self::set_grouping))
+            .about("What becomes of several plans. Default: `separate` if their datacenters differ, and `merged` otherwise."),
+        Input::new(Some(Key::Exclude), "exclude", "exclude", "Exclude VMs by name", Kind::Text(|request: &mut Self, pattern| request.exclude.push(pattern.to_owned())))
+            .about("Patterns for the names of VMs to omit, with wildcards.").list(),
+        Input::new(Some(Key::Storage), "storage", "storage", "Storage", Kind::Keyword(Self::storage_keys, Self::set_storage))
+            .about("The storage type. `hyperconverged` is each platform's own."),
+        Input::new(Some(Key::Growth), "growth", "growthPercent", "Yearly growth", amount!(growth, SHARE, 0.0..=NO_LIMIT))
+            .about("Yearly growth in the number of VMs. It requires `years`."),
+        Input::new(Some(Key::Years), "years", "years", "Years", amount!(years, COUNT, 0.0..=MAX_COUNT)),
+        Input::new(Some(Key::Protection), "protection", "protection", "Data protection", Kind::Keyword(Protection::keys, Self::set_protection)),
+        Input::new(Some(Key::DiskSpace), "disk-space", "diskSpace", "Disk space", Kind::Keyword(|| DISK_SPACES.into(), Self::set_disk_space))
+            .about("The disk space that counts. Default: used, where it is known."),
+        Input::new(Some(Key::Reduction), "data-reduction", "dataReduction", "Data reduction", amount!(data_reduction, FACTOR, 1.0..=100.0))
+            .about("The effect of deduplication and compression, such as 1.5. Default: 1."),
+        Input::new(Some(Key::StorageTarget), "storage-target", "storageTargetPercent", "Storage target", amount!(storage_target, SHARE, 1.0..=100.0))
+            .about("How full the storage may be. Default: by storage type."),
+        Input::new(Some(Key::Ratio), "vcpus-per-core", "vcpusPerCore", "Maximum vCPUs per core", amount!(vcpus_per_core, RATIO, 0.1..=1e3))
+            .about("Default: 4."),
+        Input::new(Some(Key::ReservedCores), "reserved-cores", "reservedCores", "Reserved cores", amount!(reserved_cores, COUNT, 0.0..=MAX_COUNT))
+            .about("The cores of a host for its hypervisor and storage services. Default: by storage type."),
+        Input::new(Some(Key::CpuTarget), "cpu-target", "cpuTargetPercent", "CPU load target", amount!(cpu_target, SHARE, 1.0..=100.0))
+            .about("The most CPU capacity that the measured load may use after the failures. Default: 80."),
+        Input::new(None, "cpu-peak", "cpuPeakMhz", "CPU peak", amount!(cpu_peak, CPU_LOAD, 0.0..=NO_LIMIT))
+            .about("The highest CPU load of all VMs together, before growth."),
+        Input::new(Some(Key::MemoryTarget), "memory-target", "memoryTargetPercent", "Memory target", amount!(memory_target, SHARE, 1.0..=100.0))
+            .about("The most memory that the hosts may use on average after the failures. Default: 90."),
+        Input::new(Some(Key::HostReserve), "host-reserve", "hostReserveMib", "Host reserve", amount!(host_reserve, RESERVED_MEMORY, 0.0..=MAX_HOST_GIB))
+            .about("The memory of a host for its hypervisor and storage services. Default: by platform."),
+        Input::new(Some(Key::MaxUtilization), "max-utilization", "maxUtilizationPercent", "Host memory limit", amount!(max_utilization, SHARE, 1.0..=100.0))
+            .about("The most memory that a host may use after the failures."),
+        Input::new(Some(Key::MinHosts), "min-hosts", "minHosts", "Minimum hosts", amount!(min_hosts, COUNT, 1.0..=1e3))
+            .about("The fewest hosts in a cluster. Default: the vendor's recommendation."),
+        // An address also has such a key for each platform.
+        Input::new(Some(Key::TodayCorePrice), "core-price", "corePrice", "Price per core", amount!(core_price, PRICE, 0.0..=MAX_PRICE, Money::cents, Money::from_cents))
+            .about("The yearly price of a licensed core on the platforms that `corePrices` omits."),
+        Input::new(Some(Key::LicenseYears), "license-years", "licenseYears", "Years of licenses", amount!(license_years, COUNT, 1.0..=30.0))
+            .about("The years of licenses in the cost. Default: 1."),
+    ];
+}
+
+#[rustfmt::skip]
+impl Form for HostModel {
+    type Key = Key;
+    const CODE: u16 = INVALID_SIZING_REQUEST;
+    const INPUTS: &'static [Input<Self>] = &[
+        Input::new(Some(Key::Memory), "host", "memoryMib", "Memory", amount!(memory, HOST_MEMORY, ABOVE_ZERO..=MAX_HOST_GIB)).required(),
+        Input::new(Some(Key::Cores), "host", "cores", "Cores", amount!(cores, CORES, 1.0..=MAX_CPUS as f64)).required(),
+    ];
+}
+
+#[rustfmt::skip]
+impl Form for HostDetails {
+    type Key = Key;
+    const CODE: u16 = INVALID_SIZING_REQUEST;
+    const INPUTS: &'static [Input<Self>] = &[
+        Input::new(Some(Key::Clock), "clock", "clockMhz", "Clock speed", amount!(clock, CLOCK, 0.1..=100.0)),
+        Input::new(Some(Key::Drives), "drives", "drives", "Drives per host", amount!(drives, COUNT, 1.0..=1e3))
+            .about("The number of data drives."),
+        Input::new(Some(Key::DriveSize), "drives", "driveGigabytes", "Drive size", amount!(drive_size, DRIVE, 0.001..=1e3)),
+        Input::new(Some(Key::Gpus), "gpus", "gpus", "GPUs per host", amount!(gpus, COUNT, 0.0..=1_024.0))
+            .about("The GPUs or GPU partitions of a host."),
+        Input::new(Some(Key::HostPrice), "host-price", "price", "Price per host", amount!(price, PRICE, 0.0..=MAX_PRICE, Money::cents, Money::from_cents)),
+    ];
+}
+
+#[rustfmt::skip]
+impl Form for Totals {
+    type Key = Key;
+    const CODE: u16 = INVALID_SIZING_REQUEST;
+    const INPUTS: &'static [Input<Self>] = &[
+        Input::new(Some(Key::TotalVms), "totals", "vms", "Number of VMs", amount!(vms, COUNT, 1.0..=MAX_VMS as f64)).required(),
+        Input::new(Some(Key::TotalVcpus), "totals", "vcpus", "Total vCPUs", amount!(vcpus, COUNT, 1.0..=MAX_COUNT)).required(),
+        Input::new(Some(Key::TotalMemory), "totals", "memoryMib", "Total memory", amount!(memory, TOTAL_MEMORY, ABOVE_ZERO..=NO_LIMIT)).required(),
+        Input::new(Some(Key::TotalDisk), "totals", "diskGigabytes", "Total disk space", amount!(storage, DRIVE, ABOVE_ZERO..=NO_LIMIT)),
+        Input::new(Some(Key::TotalLoad), "cpu-load", "cpuLoadMhz", "Total CPU load", amount!(cpu_load, CPU_LOAD, 0.0..=NO_LIMIT)),
+    ];
+}
+
 impl Request {
     /// Adds the platform or version with this key. Returns `false` if the key is unknown.
     pub fn add_platform(&mut self, key: &str) -> bool {
@@ -146,6 +259,21 @@ impl Request {
         self.storage.is_some() || self.is_hyperconverged
     }
 
+    fn set_protection(&mut self, key: &str) -> bool {
+        self.protection = Protection::of_key(key);
+        self.protection.is_some()
+    }
+
+    fn set_disk_space(&mut self, key: &str) -> bool {
+        self.count_provisioned = Some(key == DISK_SPACES[1]);
+        DISK_SPACES.contains(&key)
+    }
+
+    fn set_grouping(&mut self, key: &str) -> bool {
+        self.grouping = Some(if key == MERGED { Grouping::Merged } else { Grouping::Separate });
+        [SEPARATE, MERGED].contains(&key)
+    }
+
     pub(super) fn core_price_on(&self, platform: PlatformId) -> Option<Money> {
         let price_of =
             |named: PlatformId| self.core_prices.iter().rfind(|(priced, _)| *priced == named);
@@ -156,23 +284,16 @@ impl Request {
 }
 
 pub(super) fn check_request(request: &Request) -> Result<(), Problem> {
-    let is_empty = |host: &HostModel| host.memory == Memory::ZERO || host.cores == 0;
-    if request.hosts.is_empty() || request.hosts.iter().any(is_empty) {
+    if request.hosts.is_empty() {
         return Err(invalid(
             "A host model needs memory and cores.",
             "Specify one, such as 512 GiB and 32 cores.",
         ));
     }
-    if ![0, request.hosts.len()].contains(&request.host_details.len()) {
-        return Err(invalid(
-            "The host details do not match the host models.",
-            "Specify them for each model, or for none.",
-        ));
-    }
     check_values(request)
 }
 
-/// Checks everything but the host models.
+/// Checks everything but the number of host models.
 pub(super) fn check_values(request: &Request) -> Result<(), Problem> {
     if request.two_rooms && request.tolerate.is_some() {
         return Err(invalid(
@@ -180,12 +301,11 @@ pub(super) fn check_values(request: &Request) -> Result<(), Problem> {
             "Choose one of them.",
         ));
     }
-    for details in &request.host_details {
-        check_range("number of GPUs", details.gpus, 0, 1_024)?;
-        check_range("clock speed", details.clock, Megahertz::new(100), Megahertz::new(100_000))?;
-        check_range("number of drives", details.drives, 1, 1_000)?;
-        let [min, max] = [1, 1_000_000].map(DiskSpace::from_gigabytes);
-        check_range("drive size", details.drive_size, min, max)?;
+    request.check_ranges()?;
+    request.totals.iter().try_for_each(Totals::check_ranges)?;
+    request.hosts.iter().try_for_each(HostModel::check_ranges)?;
+    for details in request.hosts.iter().map(|host| &host.details).chain([&request.given_hosts]) {
+        details.check_ranges()?;
         if details.drive_size.is_some() && details.drives.is_none() {
             return Err(invalid(
                 "A host model has a drive size, but no number of drives.",
@@ -193,41 +313,9 @@ pub(super) fn check_values(request: &Request) -> Result<(), Problem> {
             ));
         }
     }
-    for (name, share) in [
-        ("maximum utilization", request.max_utilization),
-        ("memory target", request.memory_target),
-        ("CPU load target", request.cpu_target),
-        ("storage target", request.storage_target),
-    ] {
-        check_range(name, share, Percent::new(1), Percent::HUNDRED)?;
-    }
-    check_range(
-        "number of vCPUs per core",
-        request.vcpus_per_core,
-        CpuRatio::from_thousandths(100),
-        CpuRatio::new(1_000),
-    )?;
-    check_range("data reduction ratio", request.data_reduction.map(Percent::factor), 1.0, 100.0)?;
-    check_range("minimum number of hosts", request.min_hosts, 1, 1_000)?;
-    check_range("number of license years", request.license_years, 1, 30)?;
     if let Some(kind) = request.storage.filter(|kind| !STORAGE_KINDS.contains(kind)) {
         let cause = format!("The storage type “{}” cannot be sized.", kind.word().key);
         return Err(invalid(cause, "Choose external or distributed storage."));
     }
     Ok(())
-}
-
-fn check_range<T: PartialOrd + std::fmt::Display>(
-    name: &str,
-    value: Option<T>,
-    min: T,
-    max: T,
-) -> Result<(), Problem> {
-    match value {
-        Some(value) if value < min || value > max => Err(invalid(
-            format!("The {name} is out of range."),
-            &format!("Specify {min} to {max}."),
-        )),
-        _ => Ok(()),
-    }
 }

@@ -72,8 +72,8 @@ impl Template {
         request: &Request,
         platform: &str,
         model: HostModel,
-        details: HostDetails,
     ) -> Result<Template, Problem> {
+        let details = model.details;
         let mut plan = on_platform(&workload.plan, platform);
         let mut host = HostGroup::new("host01", model.memory, model.cores);
         (host.reserve, host.price) = (request.host_reserve, details.price.map(Money::rounded));
@@ -108,14 +108,13 @@ impl Template {
         request: &Request,
         platform: &str,
         host: HostGroup,
-        details: HostDetails,
     ) -> Result<Template, Problem> {
         let mut plan = Plan { hosts: vec![host], ..on_platform(&workload.plan, platform) };
         plan.policy.tolerate = request.tolerate.or(plan.policy.tolerate);
         let goal = Goal { has_margin: false, min_hosts: None, platform_vm: None };
         let notes = super::soft_rules::replace(&mut plan);
         let mut template = Template { plan, goal, parameters: Vec::new(), notes };
-        template.set_storage(request, details, workload)?;
+        template.set_storage(request, request.given_hosts, workload)?;
         template.set_rooms(request)?;
         template.set_platform_needs(request);
         template.set_protection(request)?;

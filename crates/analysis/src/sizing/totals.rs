@@ -5,14 +5,14 @@
 //! Invariant: the VMs add up to the given vCPUs, and to the given memory rounded up to a whole MiB.
 
 use headroom_model::base::problem::Problem;
-use headroom_model::model::bounds::MAX_VMS;
 use headroom_model::model::{Plan, VmGroup, fresh_name};
 use headroom_model::units::{DiskSpace, Megahertz, Memory};
+use serde::{Deserialize, Serialize};
 
-use super::errors::{invalid, too_many_vms};
+use super::errors::invalid;
 
 /// The sums over a set of VMs.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Totals {
     /// The number of VMs.
@@ -34,12 +34,7 @@ impl Totals {
     }
 
     pub(super) fn check(&self) -> Result<(), Problem> {
-        if u64::from(self.vms) > MAX_VMS {
-            return Err(too_many_vms());
-        }
-        let cause = if self.vms == 0 {
-            "The totals have no VMs."
-        } else if self.vcpus < self.vms {
+        let cause = if self.vcpus < self.vms {
             "The totals have fewer vCPUs than VMs."
         } else if self.memory < Memory::from_mib(self.vms.into()) {
             "The totals have less than 1 MiB of memory for each VM."

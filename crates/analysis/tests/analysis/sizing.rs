@@ -16,7 +16,7 @@ use test_support::valid_plans::valid_plan;
 /// A sizing request with a single host model.
 fn host_request(gib: u64, cores: u32) -> Request {
     let mut request = Request::default();
-    request.hosts.push(HostModel { memory: Memory::from_gib(gib), cores });
+    request.hosts.push(HostModel::new(Memory::from_gib(gib), cores));
     request
 }
 

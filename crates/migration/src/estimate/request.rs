@@ -2,28 +2,26 @@
 
 use std::time::Duration;
 
+use headroom_model::amount;
 use headroom_model::base::code;
-use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::problem::Problem;
+use headroom_model::form::{ABOVE_ZERO, Form, Input, Kind, NO_LIMIT, Unit};
 use headroom_model::model::bounds::MAX_VM_MEMORY;
 use headroom_model::model::platform::PlatformVersion;
 use headroom_model::model::{HostGroup, Plan, Platform, PlatformId, VmGroup, WorkloadProfile};
 use headroom_model::settings::EffectiveNetwork;
+use headroom_model::settings::choices::Choice;
 use headroom_model::settings::transport::TransportOption;
-use headroom_model::units::{BitRate, ByteRate, DiskSpace, Memory};
+use headroom_model::units::{BitRate, ByteRate, DiskSpace, Memory, Percent, parse_links, seconds};
 
 /// The cluster size, on which some failure detection timers depend.
 const HOSTS: u32 = 3;
-const MAX_LINK_SPEED: BitRate = BitRate::from_gigabits(3_200);
-const MAX_CONNECTIONS: u32 = 255;
-const MAX_DISK: DiskSpace = DiskSpace::from_gigabytes(10_000_000);
-const MAX_RATE: ByteRate = ByteRate::from_megabytes(1_000_000);
-const MAX_SETUP: Duration = Duration::from_secs(3_600);
-const MAX_DOWNTIME_LIMIT: Duration = Duration::from_secs(86_400);
+const MAX_VM_GIB: f64 = (MAX_VM_MEMORY.kib() >> 20) as f64;
 /// A throughput above this share of the link speed was limited by the link.
 const SATURATION_THRESHOLD: f64 = 0.85;
 
 /// One VM, its migration network, and optional limits. `None` selects the default.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct EstimateRequest {
     /// The VM's memory.
@@ -68,31 +66,89 @@ pub struct EstimateRequest {
     pub transport: Option<TransportOption>,
 }
 
+#[rustfmt::skip]
+impl Form for EstimateRequest {
+    type Key = &'static str;
+    const CODE: u16 = code::INVALID_ESTIMATE_REQUEST;
+    const INPUTS: &'static [Input<Self>] = &[
+        Input::new(Some("platform"), "platform", "platform", "Platform", Kind::Platform(Self::set_platform_key))
+            .about("The key of a platform or of one of its versions, or of a cluster manager such as `kubevirt` or `ovirt`. The default is `hyper-v-2022`."),
+        Input::new(Some("memory"), "memory", "memoryMib", "VM memory", amount!(memory, VM_MEMORY, ABOVE_ZERO..=MAX_VM_GIB))
+            .about("The VM's memory.").required(),
+        Input::new(Some("in-use"), "in-use", "memoryInUseMib", "Memory in use", amount!(memory_in_use, VM_MEMORY, ABOVE_ZERO..=MAX_VM_GIB))
+            .about("The memory in use.").parser(Self::parse_in_use),
+        Input::new(Some("link"), "link-speed", "linkGigabitsPerSecond", "Migration link", amount!(link_speed, LINK_SPEED, ABOVE_ZERO..=3_200.0))
+            .about("The speed of one link. The default is 10.").parser(Self::parse_link_speed),
+        Input::new(Some("links"), "links", "links", "Number of links", amount!(links, COUNT, 1.0..=255.0))
+            .about("The number of links."),
+        Input::new(Some("streams"), "streams", "streams", "Connections", amount!(streams, COUNT, 1.0..=255.0))
+            .about("The parallel connections of one migration."),
+        Input::new(Some("workload"), "workload", "workload", "Workload", Kind::Keyword(WorkloadProfile::keys, Self::set_workload))
+            .about("Without a workload, an idle, a typical and a busy guest are compared."),
+        Input::new(Some("transport"), "transport", "transport", "Transport", Kind::Keyword(|| TransportOption::ALL.map(TransportOption::key).into(), Self::set_transport))
+            .about("The transport, among those that the platform offers."),
+        Input::new(Some("dirty-rate"), "dirty-rate", "dirtyRateMegabytesPerSecond", "Dirty rate", amount!(dirty_rate, RATE, ABOVE_ZERO..=1e6))
+            .about("The rate at which the guest changes memory."),
+        Input::new(Some("working-set"), "working-set", "workingSetMib", "Working set", amount!(working_set, VM_MEMORY, ABOVE_ZERO..=MAX_VM_GIB))
+            .about("The memory that the guest rewrites continually."),
+        Input::new(Some("throughput"), "throughput", "throughputMegabytesPerSecond", "Network throughput", amount!(throughput, RATE, ABOVE_ZERO..=NO_LIMIT))
+            .about("The measured network throughput of one migration."),
+        Input::new(Some("setup"), "setup", "setupMilliseconds", "Setup time", amount!(setup, MILLISECONDS, 0.001..=3_600.0, micros, from_micros))
+            .about("The time that a migration takes in addition to its copy."),
+        Input::new(Some("storage"), "storage-throughput", "storageMegabytesPerSecond", "Storage throughput", amount!(storage, RATE, ABOVE_ZERO..=1e6))
+            .about("The rate at which a host reads and writes the storage."),
+        Input::new(Some("disk"), "disk", "diskMib", "Local disks", amount!(disk, DISK, ABOVE_ZERO..=1e7))
+            .about("The data on local disks. The default is shared storage."),
+        Input::new(None, "disk-write-rate", "diskWriteMegabytesPerSecond", "Disk write rate", amount!(disk_write_rate, RATE, ABOVE_ZERO..=1e6))
+            .about("The rate at which the guest writes to its local disks."),
+        Input::new(None, "replicated", "replicated", "Replicated", Kind::Switch(|request: &mut Self| request.replicated = true))
+            .about("Whether the target has a replica of the local disks."),
+        Input::new(None, "downtime-limit", "downtimeLimitMilliseconds", "Downtime limit", amount!(downtime_limit, MILLISECONDS, 0.001..=86_400.0, micros, from_micros))
+            .about("The hypervisor's downtime limit."),
+        Input::new(None, "max-downtime", "maxDowntimeSeconds", "Maximum downtime", amount!(max_downtime, SECONDS, ABOVE_ZERO..=NO_LIMIT, micros, from_micros))
+            .about("The downtime for which to find a link speed."),
+        Input::new(None, "max-duration", "maxDurationSeconds", "Maximum duration", amount!(max_duration, SECONDS, ABOVE_ZERO..=NO_LIMIT, micros, from_micros))
+            .about("The total time for which to find a link speed."),
+    ];
+}
+
+fn micros(time: Duration) -> u64 {
+    time.as_micros().try_into().unwrap_or(u64::MAX)
+}
+
+fn from_micros(micros: u64) -> Duration {
+    seconds(micros as f64 / 1e6)
+}
+
 impl EstimateRequest {
     /// A VM with this memory, and defaults for everything else.
     pub fn new(memory: Memory) -> EstimateRequest {
-        EstimateRequest {
-            memory,
-            platform: None,
-            workload: None,
-            link_speed: None,
-            links: None,
-            streams: None,
-            memory_in_use: None,
-            dirty_rate: None,
-            disk: None,
-            disk_write_rate: None,
-            replicated: false,
-            downtime_limit: None,
-            max_downtime: None,
-            max_duration: None,
-            platform_version: None,
-            throughput: None,
-            working_set: None,
-            setup: None,
-            storage: None,
-            transport: None,
+        EstimateRequest { memory, ..EstimateRequest::default() }
+    }
+
+    fn set_workload(&mut self, key: &str) -> bool {
+        self.workload = WorkloadProfile::of_key(key);
+        self.workload.is_some()
+    }
+
+    fn set_transport(&mut self, key: &str) -> bool {
+        self.transport = TransportOption::from_key(key);
+        self.transport.is_some()
+    }
+
+    /// Reads an amount of memory, or a percentage of the VM's.
+    fn parse_in_use(&mut self, text: &str) -> Result<u64, String> {
+        if !text.contains('%') {
+            return Unit::VM_MEMORY.parse(text);
         }
+        Ok(self.memory.share(Percent::from_hundredths(Unit::SHARE.parse(text)?)).kib())
+    }
+
+    /// Reads the speed of a link. A text such as `2x25G` also sets the number of links.
+    fn parse_link_speed(&mut self, text: &str) -> Result<u64, String> {
+        let (count, speed) = parse_links(text).map_err(|error| error.to_string())?;
+        self.links = count.or(self.links);
+        Ok(speed.bits_per_second())
     }
 
     /// Selects a platform or one of its versions by its key. Returns false if the key is unknown.
@@ -205,7 +261,7 @@ impl EstimateRequest {
         } else {
             format!("Use one of: {}.", keys.join(", "))
         };
-        Err(invalid(
+        Err(Self::problem(
             format!("The transport “{}” is not available for {}.", transport.key(), platform.name),
             &action,
         ))
@@ -215,72 +271,27 @@ impl EstimateRequest {
     ///
     /// # Errors
     ///
-    /// Fails with `E1090` if a value is zero, too large, or contradicts another.
+    /// Fails with `E1090` if a value is out of range, or contradicts another.
     pub fn validate(&self) -> Result<(), Problem> {
-        check("memory", Some(self.memory), MAX_VM_MEMORY)?;
-        if let Some(in_use) = self.memory_in_use.filter(|in_use| *in_use > self.memory) {
+        self.check_ranges()?;
+        self.check_transport()?;
+        let in_use = self.memory_in_use.unwrap_or(self.memory);
+        let (cause, action) = if in_use > self.memory {
             let cause =
                 format!("The memory in use ({in_use}) exceeds the VM's memory ({}).", self.memory);
-            return Err(invalid(cause, "Correct one of the two."));
-        }
-        check("memory in use", self.memory_in_use, self.memory)?;
-        self.check_transport()?;
-        check("link speed", self.link_speed, MAX_LINK_SPEED)?;
-        check("number of links", self.links, MAX_CONNECTIONS)?;
-        check("number of streams", self.streams, MAX_CONNECTIONS)?;
-        check_positive("throughput", self.throughput)?;
-        if let Some(rate) = self.throughput.filter(|rate| *rate > self.line_rate()) {
+            (cause, "Correct one of the two.")
+        } else if let Some(rate) = self.throughput.filter(|rate| *rate > self.line_rate()) {
             let cause =
                 format!("The throughput ({rate}) exceeds the link speed ({}).", self.line_rate());
-            return Err(invalid(
-                cause,
-                "Correct it, or enter the speed and number of the links and connections.",
-            ));
-        }
-        check("working set", self.working_set, self.memory_in_use.unwrap_or(self.memory))?;
-        check(
-            "setup time in milliseconds",
-            self.setup.map(|time| time.as_millis()),
-            MAX_SETUP.as_millis(),
-        )?;
-        check("storage throughput", self.storage, MAX_RATE)?;
-        check("dirty rate", self.dirty_rate, MAX_RATE)?;
-        check("disk size", self.disk, MAX_DISK)?;
-        check("disk write rate", self.disk_write_rate, MAX_RATE)?;
-        let milliseconds = self.downtime_limit.map(|limit| limit.as_millis());
-        let limit = MAX_DOWNTIME_LIMIT.as_millis();
-        check("downtime limit in milliseconds", milliseconds, limit)?;
-        check_positive("maximum downtime", self.max_downtime)?;
-        check_positive("maximum duration", self.max_duration)?;
-        if self.disk.is_none() && (self.replicated || self.disk_write_rate.is_some()) {
+            (cause, "Correct it, or enter the speed and number of the links and connections.")
+        } else if self.working_set > Some(in_use) {
+            (format!("The working set exceeds {in_use}."), "Check the value and its unit.")
+        } else if self.disk.is_none() && (self.replicated || self.disk_write_rate.is_some()) {
             let cause = "Replication and a disk write rate apply only to local disks.";
-            return Err(invalid(cause.to_owned(), "Enter the disk size."));
-        }
-        Ok(())
+            (cause.to_owned(), "Enter the disk size.")
+        } else {
+            return Ok(());
+        };
+        Err(Self::problem(cause, action))
     }
-}
-
-/// Checks that a specified value is positive and at most `max`.
-fn check<T>(name: &str, value: Option<T>, max: T) -> Result<(), Problem>
-where
-    T: Copy + Default + PartialOrd + std::fmt::Display,
-{
-    check_positive(name, value)?;
-    if value.is_some_and(|value| value > max) {
-        let cause = format!("The {name} exceeds {max}.");
-        return Err(invalid(cause, "Check the value and its unit."));
-    }
-    Ok(())
-}
-
-fn check_positive<T: Default + PartialEq>(name: &str, value: Option<T>) -> Result<(), Problem> {
-    if value == Some(T::default()) {
-        let cause = format!("The {name} must be greater than zero.");
-        return Err(invalid(cause, "Check the value and its unit."));
-    }
-    Ok(())
-}
-
-fn invalid(cause: String, action: &str) -> Problem {
-    Problem::error(code::INVALID_ESTIMATE_REQUEST, Place::Plan, cause, action)
 }

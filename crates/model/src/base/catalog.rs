@@ -310,10 +310,10 @@ problems! {
 
     "Estimates and sizing" {
         INVALID_ESTIMATE_REQUEST = 1090, [Error],
-            "A value for a migration estimate is 0, negative or too large, or contradicts another value.",
+            "A value for a migration estimate cannot be read, is out of range, or contradicts another value.",
             "Correct the value that the message names.";
         INVALID_SIZING_REQUEST = 1095, [Error],
-            "A sizing request has no host model or no running VM, a value is out of range, or an exclusion matches no VM.",
+            "A sizing request has no host model or no running VM, a value is invalid, or an exclusion matches no VM.",
             "Correct the option that the message names.";
         SIZING_IMPOSSIBLE = 1096, [Error],
             "No number of hosts of this model can protect the VMs.",

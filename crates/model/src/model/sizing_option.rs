@@ -9,136 +9,104 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::{Platform, PlatformId, PlatformVersion};
 
-/// An input of the sizing form. Options are written in this order.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum SizingInput {
+/// Defines the inputs, each with its key. Files and shared links contain the keys.
+macro_rules! inputs {
+    ($($(#[$doc:meta])* $input:ident $(($($field:ty),*))? $(= $key:literal)?,)*) => {
+        /// An input of the sizing form. Options are written in this order.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+        pub enum SizingInput {
+            $($(#[$doc])* $input $(($($field),*))?,)*
+        }
+
+        /// The key of each input but the core prices.
+        const KEYS: &[(SizingInput, &str)] = &[$($((SizingInput::$input, $key),)?)*];
+    };
+}
+
+inputs! {
     /// The source of the VMs.
-    Vms,
+    Vms = "vms",
     /// The positions of the selected clusters in a fleet.
-    Clusters,
+    Clusters = "clusters",
     /// The entered VM sizes.
-    Rows,
+    Rows = "rows",
     /// The same, while the plan has their VMs.
-    TypedRows,
+    TypedRows = "typedrows",
     /// The source of the hosts.
-    Onto,
+    Onto = "onto",
     /// The keys of the platforms.
-    Platforms,
+    Platforms = "platforms",
     /// The memory of a host.
-    Memory,
+    Memory = "memory",
     /// The cores of a host.
-    Cores,
+    Cores = "cores",
     /// The host failures to survive, or `room`, if that differs from the plan's target.
-    Failures,
+    Failures = "failures",
     /// The storage type.
-    Storage,
+    Storage = "storage",
     /// The yearly growth.
-    Growth,
+    Growth = "growth",
     /// The years of growth. Every complete option has this input.
-    Years,
+    Years = "years",
     /// The clock speed of a host.
-    Clock,
+    Clock = "clock",
     /// The price of a core on a platform or one of its versions.
     CorePrice(PlatformId, Option<PlatformVersion>),
     /// The same for today's cluster.
-    TodayCorePrice,
+    TodayCorePrice = "coreprice-today",
     /// The number of hosts. Without it, they are counted.
-    Count,
+    Count = "count",
     /// The CPU load target.
-    CpuTarget,
+    CpuTarget = "cputarget",
     /// The drives of a host.
-    Drives,
+    Drives = "drives",
     /// The size of a drive.
-    DriveSize,
+    DriveSize = "drivesize",
     /// The names of the VMs to leave out.
-    Exclude,
+    Exclude = "exclude",
     /// The GPUs of a host.
-    Gpus,
+    Gpus = "gpus",
     /// Whether several clusters stay separate.
-    Grouping,
+    Grouping = "grouping",
     /// The link payload of the hosts from a file.
-    HostFile,
+    HostFile = "hostfile",
     /// The price of a host.
-    HostPrice,
+    HostPrice = "hostprice",
     /// The years of licenses in the cost.
-    LicenseYears,
+    LicenseYears = "licenseyears",
     /// The limit of a host's memory use.
-    MaxUtilization,
+    MaxUtilization = "max",
     /// The memory utilization target.
-    MemoryTarget,
+    MemoryTarget = "memorytarget",
     /// The minimum number of hosts.
-    MinHosts,
+    MinHosts = "minhosts",
     /// The user's name for the option.
-    Name,
+    Name = "name",
     /// The data protection.
-    Protection,
+    Protection = "protection",
     /// The maximum vCPUs per core.
-    Ratio,
+    Ratio = "ratio",
     /// The data reduction.
-    Reduction,
+    Reduction = "reduction",
     /// The memory that a host keeps for itself.
-    HostReserve,
+    HostReserve = "reserve",
     /// The cores that a host keeps for itself.
-    ReservedCores,
+    ReservedCores = "reservedcores",
     /// Whether used or provisioned disk space counts.
-    DiskSpace,
+    DiskSpace = "space",
     /// The share of the storage that may be used.
-    StorageTarget,
+    StorageTarget = "storagetarget",
     /// The disk space of all VMs.
-    TotalDisk,
+    TotalDisk = "totaldisk",
     /// The CPU load of all VMs.
-    TotalLoad,
+    TotalLoad = "totalload",
     /// The memory of all VMs.
-    TotalMemory,
+    TotalMemory = "totalmemory",
     /// The vCPUs of all VMs.
-    TotalVcpus,
+    TotalVcpus = "totalvcpus",
     /// The number of VMs.
-    TotalVms,
+    TotalVms = "totalvms",
 }
-
-/// The key of each input but the core prices. Files and shared links contain them.
-const KEYS: [(SizingInput, &str); 40] = [
-    (SizingInput::Vms, "vms"),
-    (SizingInput::Clusters, "clusters"),
-    (SizingInput::Rows, "rows"),
-    (SizingInput::TypedRows, "typedrows"),
-    (SizingInput::Onto, "onto"),
-    (SizingInput::Platforms, "platforms"),
-    (SizingInput::Memory, "memory"),
-    (SizingInput::Cores, "cores"),
-    (SizingInput::Failures, "failures"),
-    (SizingInput::Storage, "storage"),
-    (SizingInput::Growth, "growth"),
-    (SizingInput::Years, "years"),
-    (SizingInput::Clock, "clock"),
-    (SizingInput::TodayCorePrice, "coreprice-today"),
-    (SizingInput::Count, "count"),
-    (SizingInput::CpuTarget, "cputarget"),
-    (SizingInput::Drives, "drives"),
-    (SizingInput::DriveSize, "drivesize"),
-    (SizingInput::Exclude, "exclude"),
-    (SizingInput::Gpus, "gpus"),
-    (SizingInput::Grouping, "grouping"),
-    (SizingInput::HostFile, "hostfile"),
-    (SizingInput::HostPrice, "hostprice"),
-    (SizingInput::LicenseYears, "licenseyears"),
-    (SizingInput::MaxUtilization, "max"),
-    (SizingInput::MemoryTarget, "memorytarget"),
-    (SizingInput::MinHosts, "minhosts"),
-    (SizingInput::Name, "name"),
-    (SizingInput::Protection, "protection"),
-    (SizingInput::Ratio, "ratio"),
-    (SizingInput::Reduction, "reduction"),
-    (SizingInput::HostReserve, "reserve"),
-    (SizingInput::ReservedCores, "reservedcores"),
-    (SizingInput::DiskSpace, "space"),
-    (SizingInput::StorageTarget, "storagetarget"),
-    (SizingInput::TotalDisk, "totaldisk"),
-    (SizingInput::TotalLoad, "totalload"),
-    (SizingInput::TotalMemory, "totalmemory"),
-    (SizingInput::TotalVcpus, "totalvcpus"),
-    (SizingInput::TotalVms, "totalvms"),
-];
 
 /// The start of the key of a core price, which the platform's key completes.
 const CORE_PRICE_PREFIX: &str = "coreprice-";

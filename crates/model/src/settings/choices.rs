@@ -19,6 +19,11 @@ pub trait Choice: Copy + 'static {
     /// The key, label and phrase of this value.
     fn word(self) -> ChoiceOption;
 
+    /// The key of every value.
+    fn keys() -> Vec<&'static str> {
+        Self::ALL.iter().map(|value| value.word().key).collect()
+    }
+
     /// The value with this key.
     fn of_key(key: &str) -> Option<Self> {
         let mut all = Self::ALL.iter().copied();

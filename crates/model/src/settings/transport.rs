@@ -29,6 +29,9 @@ pub enum TransportOption {
 use TransportOption::{Compression, Insecure, Parallel, Rdma, Smb, Tcp, Tunnel};
 
 impl TransportOption {
+    /// Every option.
+    pub const ALL: [TransportOption; 7] = [Tcp, Compression, Smb, Rdma, Tunnel, Insecure, Parallel];
+
     /// The options of a platform, with its default first. Empty if it offers no choice.
     pub fn offered(platform: PlatformId) -> &'static [TransportOption] {
         match platform {
@@ -45,9 +48,7 @@ impl TransportOption {
 
     /// The option with this key.
     pub fn from_key(key: &str) -> Option<TransportOption> {
-        [Tcp, Compression, Smb, Rdma, Tunnel, Insecure, Parallel]
-            .into_iter()
-            .find(|option| option.key().eq_ignore_ascii_case(key))
+        Self::ALL.into_iter().find(|option| option.key().eq_ignore_ascii_case(key))
     }
 
     /// Its name in options and addresses.

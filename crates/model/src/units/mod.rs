@@ -28,8 +28,8 @@ pub use number::{Decimal, read_decimal};
 pub use parse::parse_links;
 pub use parse::{
     QuantityError, bare_memory, parse_bit_rate, parse_byte_rate, parse_count, parse_cpu_load,
-    parse_cpu_ratio, parse_disk_space, parse_megahertz, parse_memory, parse_memory_within,
-    parse_percent,
+    parse_cpu_ratio, parse_disk_space, parse_duration, parse_megahertz, parse_memory,
+    parse_memory_within, parse_percent,
 };
 
 /// An amount of memory, in whole KiB.

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::{Mark, count, read_decimal};
 
 /// The highest price, in whole units.
-const MAX_PRICE: f64 = 4e9;
+pub const MAX_PRICE: f64 = 4e9;
 
 /// An amount of money.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

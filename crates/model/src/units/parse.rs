@@ -1,11 +1,12 @@
 //! Parses quantities, with or without a unit.
 
 use std::fmt;
+use std::time::Duration;
 
 use super::mark::{Mark, Plausible, TwoReadings};
-use super::number::{Decimal, LeadingNumber, is_grouped, parse_leading_number};
+use super::number::{Decimal, LeadingNumber, is_grouped, parse_leading_number, read_decimal};
 use super::rate::{RateUnit, parse_rate_unit, suggested_units};
-use super::{BitRate, ByteRate, CpuRatio, DiskSpace, Megahertz, Memory, Percent, excerpt};
+use super::{BitRate, ByteRate, CpuRatio, DiskSpace, Megahertz, Memory, Percent, excerpt, seconds};
 
 /// An error from parsing a quantity, with a message for the user.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -167,6 +168,30 @@ pub fn parse_byte_rate(text: &str) -> Result<ByteRate, QuantityError> {
         RateUnit::Unknown => return Err(unknown_unit(text, "MB/s or GB/s")),
     };
     to_base_units(number, bytes, divisor, Plausible::THROUGHPUT, text).map(ByteRate)
+}
+
+/// Reads a duration with its units: `500ms`, `1.5 s`, `10min`, `1h 30m`. The error is a message for the user.
+pub fn parse_duration(text: &str) -> Result<Duration, String> {
+    let invalid = || "Enter a duration such as 500ms, 30s, 10min or 2h.".to_owned();
+    let (mut rest, mut total) = (text.trim(), 0.0);
+    while !rest.is_empty() {
+        let (number, tail) = rest.split_at(rest.find(char::is_alphabetic).ok_or_else(invalid)?);
+        let end = tail.find(|c: char| !c.is_alphabetic());
+        let (unit, tail) = tail.split_at(end.unwrap_or(tail.len()));
+        let unit_seconds = match unit.to_lowercase().as_str() {
+            "ms" | "msec" | "millisecond" | "milliseconds" => 0.001,
+            "s" | "sec" | "secs" | "second" | "seconds" => 1.0,
+            "m" | "min" | "mins" | "minute" | "minutes" => 60.0,
+            "h" | "hr" | "hour" | "hours" => 3600.0,
+            _ => return Err(invalid()),
+        };
+        // Nobody gives a time in thousandths of a millisecond, or in thousands of a larger unit.
+        let mark = if unit_seconds < 1.0 { Mark::Thousands } else { Mark::Decimal };
+        total +=
+            unit_seconds * read_decimal(&mark.apply(number.trim())).ok_or_else(invalid)?.to_f64();
+        rest = tail;
+    }
+    Ok(seconds(total))
 }
 
 /// Reads a share: `25`, `25 %`, `2,5%`.

@@ -9,6 +9,6 @@ pub use json::{
     EstimateQuick, EstimateReport, EstimateRequiredLink, EstimateWorkload, to_json,
 };
 #[cfg(feature = "schema")]
-pub(super) use request::EstimateInput;
+pub(super) use request::input_schema;
 pub use request::request_from_json;
 pub use text::{outline, to_text};

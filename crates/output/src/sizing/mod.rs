@@ -6,9 +6,9 @@ pub mod onto;
 mod options;
 mod parts;
 
-pub use options::{
-    SizingCorePrice, SizingHost, SizingOptions, SizingTotals, onto_request, request,
-};
+#[cfg(feature = "schema")]
+pub(super) use options::{SizingCorePrice, option_schemas};
+pub use options::{onto_request, request};
 pub use parts::{SizingLine, SizingNeed, SizingSetting, SizingStorage, SizingSummary, SizingTotal};
 
 use headroom_analysis::sizing;
@@ -132,10 +132,10 @@ pub fn serializable(sizing: &sizing::Sizing) -> Sizing<impl Serialize> {
             scheduler: design.and_then(|design| design.scheduler).map(|mode| mode.word().key),
             needs_witness: design.is_some_and(|design| design.needs_witness),
             platform_version: option.version.map(|version| version.key()),
-            host_clock_mhz: option.details.clock.map(|clock| Number::count(clock.mhz())),
-            host_gpus: option.details.gpus,
-            host_drives: option.details.drives,
-            host_drive_gigabytes: option.details.drive_size.map(parts::gigabytes),
+            host_clock_mhz: option.host.details.clock.map(|clock| Number::count(clock.mhz())),
+            host_gpus: option.host.details.gpus,
+            host_drives: option.host.details.drives,
+            host_drive_gigabytes: option.host.details.drive_size.map(parts::gigabytes),
             summary: design.map(|design| parts::summary(&design.verdict())),
             undecided: design.is_some_and(|design| design.is_undecided),
             bare_minimum_hosts: design.and_then(|design| Some(design.bare_minimum? as u32)),

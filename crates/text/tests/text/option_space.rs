@@ -50,9 +50,8 @@ fn try_columns(
     hosts: Option<(u32, u64)>,
     request: &Request,
 ) -> Result<Columns, String> {
-    let typed = hosts.map(|(count, gib)| {
-        typed_hosts(count, HostModel { memory: Memory::from_gib(gib), cores: 48 })
-    });
+    let typed =
+        hosts.map(|(count, gib)| typed_hosts(count, HostModel::new(Memory::from_gib(gib), 48)));
     let hosts = typed.as_ref().map(|plan| ColumnHosts::Given(Target::Cluster(plan)));
     Columns::new(plans, hosts.unwrap_or(ColumnHosts::Today), request)
         .map_err(|problem| problem.cause)
@@ -85,7 +84,8 @@ fn after_purchase(plan: &Plan, request: &Request, purchase: SpacePurchase) -> (P
         SpacePurchase::Drives(raw) => {
             let mut details = HostDetails::default();
             (details.drives, details.drive_size) = (Some(4), Some(as_printed(raw).mul_div(1, 4)));
-            request.host_details = vec![details];
+            request.hosts.iter_mut().for_each(|host| host.details = details);
+            request.given_hosts = details;
         }
         SpacePurchase::NewSan(usable) => {
             plan.storage = Default::default();
@@ -186,7 +186,7 @@ fn counted_hosts_are_safe_only_with_the_space_that_given_hosts_need() {
         let plans = [cluster(80, 250, StorageKind::External, space_gb)];
         let mut request = Request::default();
         assert_eq!(result(columns(&plans, Some((4, 768)), &request).first().unwrap()).0, given);
-        request.hosts.push(HostModel { memory: Memory::from_gib(768), cores: 48 });
+        request.hosts.push(HostModel::new(Memory::from_gib(768), 48));
         let sizing = size(&plans, &request, Effort::THOROUGH).unwrap();
         assert_eq!(status_label(sizing.options[0].design.as_ref().unwrap()), counted);
     }

@@ -34,7 +34,7 @@ const SETUPS: [(PlatformId, Option<StorageKind>); 14] = [
 ];
 
 fn model(gib: u64, cores: u32) -> HostModel {
-    HostModel { memory: Memory::from_gib(gib), cores }
+    HostModel::new(Memory::from_gib(gib), cores)
 }
 
 /// Hosts with 32 cores, and VMs of 8 and of 32 GiB.
@@ -105,7 +105,7 @@ fn equal_hosts_give_equal_cells() {
         if request.growth == Percent::default() && request.memory_target.is_none() {
             assert_eq!(unchanged, plan, "seed {seed}");
         }
-        let present = HostModel { memory: plan.hosts[0].memory, cores: 32 };
+        let present = HostModel::new(plan.hosts[0].memory, 32);
         let same = typed(&plan, plan.host_count(), present, &request);
         let is_equal = |label| cell(&today, label) == cell(&same, label);
         assert!(["Workload", "Target", "Margins"].into_iter().all(is_equal), "seed {seed}");

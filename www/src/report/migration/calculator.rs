@@ -18,7 +18,7 @@ use headroom_text::report::migration::{evidence, impact, link_speeds, range_ends
 use serde::{Deserialize, Serialize};
 
 use super::bars::{TimeBar, TimeChart};
-use super::inputs::{Input, InputErrors, InputTexts};
+use super::inputs::{InputErrors, InputTexts};
 use super::{
     FAILURE, LIVE, ResultCard, UNKNOWN, quick_migration_text, rounded_memory, saved_move_name,
     total_figure,
@@ -43,7 +43,7 @@ pub struct Calculation {
     /// The evidence behind the live migration times, and the input to measure next.
     pub evidence: Vec<String>,
     /// The effective value of each assumption.
-    pub assumptions: Vec<(Input, String)>,
+    pub assumptions: Vec<(String, String)>,
     /// A plan with only this VM, used to explain the calculation step by step.
     pub plan: Plan,
     /// The position of the VM in that plan.
@@ -62,7 +62,7 @@ pub fn calculate(
         Some((plan, slowest_vm::position(plan, &MigrationAnswer::new(plan, times))?))
     });
     let (mut estimates, position) = compare_link_speeds(&values.request, values.boot_seconds, base)
-        .map_err(|problem| vec![(Input::Link, problem.cause)])?;
+        .map_err(|problem| vec![("link".to_owned(), problem.cause)])?;
     if let Some(((plan, times), (_, vm))) = cluster.zip(base) {
         let unplanned = &mut estimates[position].scenario.times.unplanned;
         if plan.vms[vm].memory.assigned() == values.request.memory {
@@ -220,7 +220,7 @@ fn evidence_notes(selected: &SpeedEstimate) -> Vec<String> {
     basis.into_iter().chain(narrowing).collect()
 }
 
-fn assumptions(selected: &SpeedEstimate) -> Vec<(Input, String)> {
+fn assumptions(selected: &SpeedEstimate) -> Vec<(String, String)> {
     let Environment { network, storage, .. } = Environment::from_plan(&selected.plan);
     let Scenario { inputs, vm, .. } = &selected.scenario;
     let disk = vm
@@ -229,18 +229,19 @@ fn assumptions(selected: &SpeedEstimate) -> Vec<(Input, String)> {
         .map_or("None (shared)".to_owned(), |disk| disk.to_string());
     let wire_rate = goodput::alone(&network).bytes_per_second() as f64
         / network.compression_ratio.value.factor();
-    vec![
-        (Input::Links, count(network.links.value.into())),
-        (Input::InUse, rounded_memory(inputs.in_use)),
-        (Input::Storage, format_megabytes_per_second(storage.write.value.bytes_per_second())),
-        (Input::Boot, rounded_time(inputs.boot)),
-        (Input::Disk, disk),
-        (Input::DirtyRate, format_megabytes_per_second(inputs.writer.rate.bytes_per_second())),
-        (Input::Streams, count(network.streams.value.into())),
-        (Input::WorkingSet, rounded_memory(inputs.writer.working_set)),
-        (Input::Throughput, format_megabytes_per_second(wire_rate as u64)),
-        (Input::Setup, rounded_time(network.setup.value)),
-    ]
+    let values = [
+        ("links", count(network.links.value.into())),
+        ("in-use", rounded_memory(inputs.in_use)),
+        ("storage", format_megabytes_per_second(storage.write.value.bytes_per_second())),
+        ("boot", rounded_time(inputs.boot)),
+        ("disk", disk),
+        ("dirty-rate", format_megabytes_per_second(inputs.writer.rate.bytes_per_second())),
+        ("streams", count(network.streams.value.into())),
+        ("working-set", rounded_memory(inputs.writer.working_set)),
+        ("throughput", format_megabytes_per_second(wire_rate as u64)),
+        ("setup", rounded_time(network.setup.value)),
+    ];
+    values.map(|(key, value)| (key.to_owned(), value)).into()
 }
 
 /// Charts live migration at each link speed, followed by quick migration and host failure.

@@ -1,92 +1,73 @@
 //! Parses the inputs of the migration calculator, and converts them to and from URL parameters.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use headroom_migration::estimate::EstimateRequest;
+use headroom_model::amount;
+use headroom_model::form::{Form, Input, Unit};
 use headroom_model::model::bounds::MAX_VM_MEMORY;
 use headroom_model::model::platform::canonical_key;
 use headroom_model::model::{Plan, PlatformId, VmGroup, WorkloadProfile};
 use headroom_model::settings::EffectiveNetwork;
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::transport::TransportOption;
-use headroom_model::units::{
-    BitRate, DiskSpace, Memory, excerpt, parse_byte_rate, parse_count, parse_disk_space,
-    parse_links, parse_memory, parse_percent,
-};
+use headroom_model::units::BitRate;
 use headroom_text::report::migration::link_speeds::gigabits;
 use serde::{Deserialize, Serialize};
 
 use crate::percent::{escape, unescape};
 
-/// An input of the calculator.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Input {
-    Platform,
-    Memory,
-    Link,
-    Workload,
-    Links,
-    InUse,
-    Storage,
-    Boot,
-    Disk,
-    DirtyRate,
-    Streams,
-    WorkingSet,
-    Throughput,
-    Setup,
-    Transport,
+/// The key of an input in the table of [`EstimateRequest`], or in that of [`Boot`].
+pub type Key = &'static str;
+
+const REQUIRED: [Key; 4] = ["platform", "memory", "link", "workload"];
+
+/// The inputs that have a default when they are empty.
+pub const ASSUMPTIONS: [Key; 9] = [
+    "links",
+    "storage",
+    "boot",
+    "disk",
+    "dirty-rate",
+    "streams",
+    "working-set",
+    "throughput",
+    "setup",
+];
+
+/// The inputs of the calculator, in the order of an address.
+fn keys() -> impl Iterator<Item = Key> {
+    REQUIRED.into_iter().chain(["in-use", "transport"]).chain(ASSUMPTIONS)
 }
 
-impl Input {
-    const REQUIRED: [Input; 4] = [Input::Platform, Input::Memory, Input::Link, Input::Workload];
+/// The label of an input, and the unit of a bare number.
+pub fn label_and_unit(key: &str) -> (&'static str, &'static str) {
+    fn find<R: Form<Key = Key>>(key: &str) -> Option<(&'static str, &'static str)> {
+        let input = R::INPUTS.iter().find(|input| input.key == Some(key))?;
+        Some((input.label, input.symbol()))
+    }
+    find::<EstimateRequest>(key).or_else(|| find::<Boot>(key)).unwrap_or_default()
+}
 
-    /// The inputs that have a default when they are empty.
-    pub const ASSUMPTIONS: [Input; 9] = [
-        Input::Links,
-        Input::Storage,
-        Input::Boot,
-        Input::Disk,
-        Input::DirtyRate,
-        Input::Streams,
-        Input::WorkingSet,
-        Input::Throughput,
-        Input::Setup,
+/// The input that only the web app has.
+#[derive(Default)]
+struct Boot {
+    time: Option<Duration>,
+}
+
+#[rustfmt::skip]
+impl Form for Boot {
+    type Key = Key;
+    const CODE: u16 = EstimateRequest::CODE;
+    const INPUTS: &'static [Input<Self>] = &[
+        Input::new(Some("boot"), "", "", "Time to boot", amount!(time, SECONDS, 0.0..=86_400.0, |time| time.as_micros() as u64, Duration::from_micros)),
     ];
-
-    fn all() -> impl Iterator<Item = Input> {
-        Input::REQUIRED
-            .into_iter()
-            .chain([Input::InUse, Input::Transport])
-            .chain(Input::ASSUMPTIONS)
-    }
-
-    /// Returns the URL parameter key, the label and the unit of a bare number. Shared URLs depend
-    /// on the key and the unit.
-    pub fn key_label_unit(self) -> (&'static str, &'static str, &'static str) {
-        match self {
-            Input::Platform => ("platform", "Platform", ""),
-            Input::Memory => ("memory", "VM memory", "GiB"),
-            Input::Link => ("link", "Migration link", "Gbit/s"),
-            Input::Workload => ("workload", "Workload", ""),
-            Input::Links => ("links", "Number of links", ""),
-            Input::InUse => ("in-use", "Memory in use", "GiB"),
-            Input::Storage => ("storage", "Storage throughput", "MB/s"),
-            Input::Boot => ("boot", "Time to boot", "s"),
-            Input::Disk => ("disk", "Local disks", "GB"),
-            Input::DirtyRate => ("dirty-rate", "Dirty rate", "MB/s"),
-            Input::Streams => ("streams", "Connections", ""),
-            Input::WorkingSet => ("working-set", "Working set", "GiB"),
-            Input::Throughput => ("throughput", "Network throughput", "MB/s"),
-            Input::Transport => ("transport", "Transport", ""),
-            Input::Setup => ("setup", "Setup time", "s"),
-        }
-    }
 }
 
 /// The text of each input, as it was typed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct InputTexts([String; 15]);
+pub struct InputTexts(BTreeMap<String, String>);
 
 /// Valid inputs.
 pub(super) struct ParsedInputs {
@@ -115,10 +96,8 @@ impl NetworkTrial {
     }
 }
 
-/// A message for each invalid input.
-pub type InputErrors = Vec<(Input, String)>;
-
-const MAX_BOOT_SECONDS: f64 = 86_400.0;
+/// The key of each invalid input, with a message.
+pub type InputErrors = Vec<(String, String)>;
 
 impl InputTexts {
     /// The parameters that describe a VM of a cluster.
@@ -130,172 +109,94 @@ impl InputTexts {
             &gigabits(EffectiveNetwork::from_plan(plan).link_speed.value),
             vm.workload.profile.word().key,
         ];
-        Input::REQUIRED
-            .into_iter()
-            .zip(texts)
-            .map(|(input, text)| (input.key_label_unit().0.to_owned(), escape(text)))
-            .collect()
+        REQUIRED.into_iter().zip(texts).map(|(key, text)| (key.to_owned(), escape(text))).collect()
     }
 
     /// Reads the inputs from URL parameters. `platform` is the default if they specify none.
     pub fn from_params(params: &[(String, String)], platform: PlatformId) -> InputTexts {
-        let mut texts = InputTexts(Default::default());
-        for input in Input::all() {
-            let param = params.iter().find(|(name, _)| name == input.key_label_unit().0);
-            let default = match input {
-                Input::Platform => platform.facts().key,
-                Input::Memory => "32",
-                Input::Link => "10",
-                Input::Workload => WorkloadProfile::General.word().key,
+        keys().fold(InputTexts(BTreeMap::new()), |texts, key| {
+            let param = params.iter().find(|(name, _)| name == key);
+            let default = match key {
+                "platform" => platform.facts().key,
+                "memory" => "32",
+                "link" => "10",
+                "workload" => WorkloadProfile::General.word().key,
                 _ => "",
             };
             let text = param.map_or_else(|| default.to_owned(), |(_, text)| unescape(text));
-            let text =
-                if input == Input::Platform { canonical_key(&text).to_owned() } else { text };
-            texts = texts.with(input, text);
-        }
-        texts
+            texts.with(key, if key == "platform" { canonical_key(&text).to_owned() } else { text })
+        })
     }
 
     /// Encodes the inputs as URL parameters. Required inputs are always included, so the result
     /// does not depend on the open cluster.
     pub fn params(&self) -> Vec<(String, String)> {
-        let is_included =
-            |input: &Input| Input::REQUIRED.contains(input) || !self.get(*input).is_empty();
-        let param = |input: Input| (input.key_label_unit().0.to_owned(), escape(self.get(input)));
-        Input::all().filter(is_included).map(param).collect()
+        let included = keys().filter(|key| REQUIRED.contains(key) || !self.get(key).is_empty());
+        included.map(|key| (key.to_owned(), escape(self.get(key)))).collect()
     }
 
-    pub fn get(&self, input: Input) -> &str {
-        &self.0[input as usize]
+    pub fn get(&self, key: Key) -> &str {
+        self.0.get(key).map_or("", String::as_str)
     }
 
-    pub fn with(mut self, input: Input, text: String) -> InputTexts {
-        self.0[input as usize] = text;
+    pub fn with(mut self, key: Key, text: String) -> InputTexts {
+        self.0.insert(key.to_owned(), text);
         self
     }
 
     /// The links and the transport, as far as they are valid and differ from those of a plan.
     pub fn network_trial(&self, plan: &Plan) -> Option<NetworkTrial> {
-        let network = EffectiveNetwork::from_plan(plan);
-        let (count, speed) = parse_links(self.get(Input::Link).trim()).ok()?;
-        let links = match self.get(Input::Links).trim() {
-            "" => count,
-            text => {
-                Some(u8::try_from(parse_count(text).ok()?).ok().filter(|links| *links > 0)?.into())
-            }
-        };
+        let (network, mut request) =
+            (EffectiveNetwork::from_plan(plan), EstimateRequest::default());
+        self.read("link", &mut request).and_then(|()| self.read("links", &mut request)).ok()?;
         let is_offered = |option: &_| TransportOption::offered(plan.platform).contains(option);
-        let transport = TransportOption::from_key(self.get(Input::Transport)).filter(is_offered);
+        let transport = TransportOption::from_key(self.get("transport")).filter(is_offered);
+        let is_new = |speed: &BitRate| gigabits(*speed) != gigabits(network.link_speed.value);
         let trial = NetworkTrial {
-            speed: (gigabits(speed) != gigabits(network.link_speed.value)).then_some(speed),
-            links: links.filter(|links| *links != network.links.value),
+            speed: request.link_speed.filter(is_new),
+            links: request.links.filter(|links| *links != network.links.value),
             transport: transport.filter(|option| *option != TransportOption::from_plan(plan)),
         };
         (trial != NetworkTrial::default()).then_some(trial)
     }
 
+    /// Sets an input, if the request has it and it is not left to its default.
+    fn read<R: Form<Key = Key>>(&self, key: Key, request: &mut R) -> Result<(), String> {
+        let text = self.get(key).trim();
+        // Local disks of size zero mean shared storage.
+        let is_default = text.is_empty() && !REQUIRED.contains(&key)
+            || key == "disk" && Unit::DISK.parse(text) == Ok(0);
+        R::input(key).filter(|_| !is_default).map_or(Ok(()), |input| input.read(request, text))
+    }
+
     pub(super) fn parse(&self) -> Result<ParsedInputs, InputErrors> {
         // Start from the maximum, so that an invalid memory size does not also invalidate the
         // memory in use.
-        let mut values =
-            ParsedInputs { request: EstimateRequest::new(MAX_VM_MEMORY), boot_seconds: None };
-        values.request.workload = Some(WorkloadProfile::General);
+        let (mut request, mut boot) = (EstimateRequest::new(MAX_VM_MEMORY), Boot::default());
         let mut errors = InputErrors::new();
-        for input in Input::all() {
-            let text = self.get(input).trim();
-            if text.is_empty() && !Input::REQUIRED.contains(&input) {
-                continue;
-            }
-            let last_valid = values.request;
-            if let Err(message) = values.set(input, text) {
-                values.request = last_valid;
-                errors.push((input, message));
+        for key in keys() {
+            let mut changed = request;
+            let read = self.read(key, &mut changed).and_then(|()| self.read(key, &mut boot));
+            // The choice for an earlier platform stays in the address, and applies only where it is offered.
+            let offered = TransportOption::offered(changed.plan().platform);
+            changed.transport = changed.transport.filter(|option| offered.contains(option));
+            // The core does not name the input that contradicts another, so each is validated as it is added.
+            let checked = changed.validate();
+            match read
+                .and(checked.map_err(|problem| format!("{} {}", problem.cause, problem.action)))
+            {
+                Ok(()) => request = changed,
+                Err(message) => errors.push((key.to_owned(), message)),
             }
         }
-        if errors.is_empty() { Ok(values) } else { Err(errors) }
+        let boot_seconds = boot.time.map(|time| time.as_secs_f64().round() as u32);
+        if errors.is_empty() { Ok(ParsedInputs { request, boot_seconds }) } else { Err(errors) }
     }
-}
-
-impl ParsedInputs {
-    fn set(&mut self, input: Input, text: &str) -> Result<(), String> {
-        fn stringify_error<T>(parsed: Result<T, impl ToString>) -> Result<T, String> {
-            parsed.map_err(|error| error.to_string())
-        }
-        let memory = || stringify_error(parse_memory(text, Memory::from_gib(1)));
-        let number = || {
-            stringify_error(parse_count(text))
-                .map(|number| u32::try_from(number).unwrap_or(u32::MAX))
-        };
-        let unknown =
-            |noun| format!("The {noun} “{}” is unknown. Choose one from the list.", excerpt(text));
-        let request = &mut self.request;
-        match input {
-            Input::Memory if text.is_empty() => return Err("Enter the VM's memory.".to_owned()),
-            Input::Platform => {
-                if !request.set_platform_key(text) {
-                    return Err(unknown("platform"));
-                }
-            }
-            Input::Workload => {
-                let profile = WorkloadProfile::of_key(text);
-                request.workload = Some(profile.ok_or_else(|| unknown("workload"))?);
-            }
-            Input::Transport => {
-                // The choice for an earlier platform stays in the address, and applies only where it is offered.
-                let option = TransportOption::from_key(text).ok_or_else(|| unknown("transport"))?;
-                request.transport = TransportOption::offered(request.plan().platform)
-                    .contains(&option)
-                    .then_some(option);
-            }
-            Input::Memory => request.memory = memory()?,
-            Input::Link => {
-                let (count, speed) = stringify_error(parse_links(text))?;
-                (request.links, request.link_speed) = (count.or(request.links), Some(speed));
-            }
-            Input::Links => request.links = Some(number()?),
-            Input::Streams => request.streams = Some(number()?),
-            Input::InUse if text.contains('%') => {
-                let share = stringify_error(parse_percent(text))?;
-                request.memory_in_use = Some(request.memory.share(share));
-            }
-            Input::InUse => request.memory_in_use = Some(memory()?),
-            Input::DirtyRate => request.dirty_rate = Some(stringify_error(parse_byte_rate(text))?),
-            Input::WorkingSet => request.working_set = Some(memory()?),
-            Input::Throughput => request.throughput = Some(stringify_error(parse_byte_rate(text))?),
-            Input::Setup => {
-                let seconds = parse_seconds(text).ok_or("Enter a time such as 5 s.")?;
-                request.setup = Some(Duration::from_secs_f64(seconds.abs()));
-            }
-            Input::Disk => {
-                let disk = stringify_error(parse_disk_space(text, DiskSpace::from_gigabytes(1)))?;
-                request.disk = (disk.bytes() > 0).then_some(disk);
-            }
-            Input::Storage => request.storage = Some(stringify_error(parse_byte_rate(text))?),
-            Input::Boot => {
-                let invalid = "Enter a time such as 90 s or 3 min, up to one day.";
-                self.boot_seconds = Some(parse_seconds(text).ok_or(invalid)?.round() as u32);
-            }
-        }
-        // The core does not name the invalid field, so each input is validated as it is added.
-        let checked = request.validate();
-        checked.map_err(|problem| format!("{} {}", problem.cause, problem.action))
-    }
-}
-
-/// Reads a time in seconds or minutes. A bare number is seconds.
-fn parse_seconds(text: &str) -> Option<f64> {
-    let (number, unit) = match text.strip_suffix("min") {
-        Some(minutes) => (minutes, 60.0),
-        None => (text.strip_suffix('s').unwrap_or(text), 1.0),
-    };
-    let seconds = number.trim().parse::<f64>().ok()? * unit;
-    (0.0..=MAX_BOOT_SECONDS).contains(&seconds).then_some(seconds)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Input, InputTexts, PlatformId};
+    use super::{InputTexts, PlatformId, keys};
 
     fn defaults() -> InputTexts {
         InputTexts::from_params(&[], PlatformId::Proxmox)
@@ -305,7 +206,7 @@ mod tests {
     fn url_params_round_trip_regardless_of_default_platform() {
         let with_special_chars =
             |texts: InputTexts, input| texts.with(input, format!("{input:?} 1,5 &#=%ü"));
-        for texts in [defaults(), Input::all().fold(defaults(), with_special_chars)] {
+        for texts in [defaults(), keys().fold(defaults(), with_special_chars)] {
             let params = texts.params();
             assert!(params.iter().all(|(_, value)| !value.contains(['&', '#', ' '])));
             assert_eq!(InputTexts::from_params(&params, PlatformId::HyperV2022), texts);
@@ -313,20 +214,25 @@ mod tests {
     }
 
     #[test]
+    fn each_input_has_a_row() {
+        assert_eq!(keys().find(|key| super::label_and_unit(key).0.is_empty()), None);
+    }
+
+    #[test]
     fn errors_are_reported_for_the_invalid_input() {
         for (input, text, expected) in [
-            (Input::Platform, "esx", "“esx” is unknown"),
-            (Input::Memory, "", "Enter the VM's memory"),
-            (Input::Memory, "0", "greater than zero"),
-            (Input::Link, "fast", "is not a number"),
-            (Input::Links, "99999999999", "exceeds 255"),
-            (Input::InUse, "33", "exceeds the VM's memory"),
-            (Input::InUse, "101%", "exceeds the VM's memory"),
-            (Input::Storage, "0", "greater than zero"),
-            (Input::Throughput, "2000", "exceeds the link speed"),
-            (Input::WorkingSet, "33", "exceeds 32 GiB"),
-            (Input::Setup, "soon", "such as 5 s"),
-            (Input::Boot, "1e9", "up to one day"),
+            ("platform", "esx", "“esx” is unknown"),
+            ("memory", "", "Enter a size"),
+            ("memory", "0", "greater than zero"),
+            ("link", "fast", "is not a number"),
+            ("links", "99999999999", "from 1 to 255"),
+            ("in-use", "33", "exceeds the VM's memory"),
+            ("in-use", "101%", "exceeds the VM's memory"),
+            ("storage", "0", "greater than zero"),
+            ("throughput", "2000", "exceeds the link speed"),
+            ("working-set", "33", "exceeds 32 GiB"),
+            ("setup", "soon", "such as 500ms"),
+            ("boot", "25 h", "to 86,400 s"),
         ] {
             let errors = defaults().with(input, text.to_owned()).parse().err();
             let errors = errors.unwrap_or_default();

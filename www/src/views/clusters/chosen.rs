@@ -94,7 +94,7 @@ fn description(column: &Column) -> String {
         return String::new();
     };
     let hosts = match request.hosts {
-        Hosts::New { .. } => answer.title.clone(),
+        Hosts::New(_) => answer.title.clone(),
         Hosts::Same => format!("{} on the same hosts", answer.title),
         _ => format!(
             "{} on {}",
@@ -102,7 +102,7 @@ fn description(column: &Column) -> String {
             answer.parts.first().map_or("", |part| &part.row.hardware)
         ),
     };
-    if request.clusters.len() > 1 && !request.keeps_separate { hosts + ", merged" } else { hosts }
+    if request.clusters.len() > 1 && !request.keeps_separate() { hosts + ", merged" } else { hosts }
 }
 
 /// The decision for one cluster.

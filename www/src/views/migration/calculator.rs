@@ -14,7 +14,7 @@ use super::{Page, results};
 use crate::browser::{address, clipboard};
 use crate::kit::{Card, ExplainButton, Icon, empty_state, note, sends, use_request};
 use crate::report::migration::calculator::Calculation;
-use crate::report::migration::inputs::{Input, InputErrors, InputTexts};
+use crate::report::migration::inputs::{InputErrors, InputTexts, Key, label_and_unit};
 use crate::requests::migration::EstimateVm;
 use crate::shared::{Shared, ShownPlan};
 use crate::state::{Action, Edit, Model, Patch, ViewState};
@@ -81,9 +81,9 @@ struct CalculatorProps {
 
 impl CalculatorProps {
     /// Returns a callback that writes the inputs to the URL, with the new text of one if it is given.
-    fn writer(&self) -> Callback<Option<(Input, String)>> {
+    fn writer(&self) -> Callback<Option<(Key, String)>> {
         let (platform, cluster_params) = (self.platform, self.cluster_params.clone());
-        self.dispatch.reform(move |edit: Option<(Input, String)>| {
+        self.dispatch.reform(move |edit: Option<(Key, String)>| {
             let cluster_params = cluster_params.clone();
             Action::edit_view(move |view| {
                 let defaults = cluster_params.as_deref().unwrap_or_default();
@@ -112,7 +112,7 @@ fn Calculator(props: &CalculatorProps) -> Html {
     );
     // The cluster's settings belong to its own platform.
     let cluster =
-        props.cluster.as_deref().filter(|plan| plan.platform_key() == texts.get(Input::Platform));
+        props.cluster.as_deref().filter(|plan| plan.platform_key() == texts.get("platform"));
     let response =
         use_request(EstimateVm { texts: texts.clone(), is_in_cluster: cluster.is_some() });
     let write = props.writer();
@@ -189,7 +189,7 @@ fn result_cards(calculation: &Calculation) -> Html {
 }
 
 fn invalid_inputs_notice(errors: &InputErrors) -> Html {
-    let labels = errors.iter().map(|(input, _)| format!("“{}”", input.key_label_unit().1));
+    let labels = errors.iter().map(|(input, _)| format!("“{}”", label_and_unit(input).0));
     let text = format!("Correct {} to see the times.", list(labels, errors.len()));
     empty_state(Icon::Migrate, "No estimate yet", &text, Html::default())
 }

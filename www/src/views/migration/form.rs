@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::kit::form::{platform_options, use_selected_option};
 use crate::kit::{Segment, facts, segmented};
-use crate::report::migration::inputs::{Input, InputErrors, InputTexts};
+use crate::report::migration::inputs::{ASSUMPTIONS, InputErrors, InputTexts, Key, label_and_unit};
 
 const LINK_SPEEDS: [&str; 5] = ["1", "10", "25", "40", "100"];
 const MEMORY_SIZES: [&str; 6] = ["8", "16", "32", "64", "128", "256"];
@@ -23,9 +23,9 @@ pub struct FormProps {
     /// Says how the link and the transport relate to those of that cluster.
     pub network_note: Html,
     /// The effective value of each assumption.
-    pub assumptions: Vec<(Input, String)>,
+    pub assumptions: Vec<(String, String)>,
     pub errors: InputErrors,
-    pub on_change: Callback<(Input, String)>,
+    pub on_change: Callback<(Key, String)>,
     /// Actions below the inputs.
     pub children: Html,
 }
@@ -34,9 +34,9 @@ pub struct FormProps {
 #[component]
 pub fn Form(props: &FormProps) -> Html {
     let platform_ref = use_node_ref();
-    use_selected_option(&platform_ref, props.texts.get(Input::Platform));
+    use_selected_option(&platform_ref, props.texts.get("platform"));
     let is_editing = use_state_eq(|| false);
-    let has_error = Input::ASSUMPTIONS.into_iter().any(|input| props.error(input).is_some());
+    let has_error = ASSUMPTIONS.into_iter().any(|input| props.error(input).is_some());
     {
         // Expand the assumptions if one is invalid, and keep them expanded while it is corrected.
         let is_editing = is_editing.setter();
@@ -52,10 +52,10 @@ pub fn Form(props: &FormProps) -> Html {
         <section class="card migration-form" aria-label="Inputs">
             { props.platform(platform_ref) }
             <div>
-                { props.text_field(Input::Memory) }
-                { props.presets(Input::Memory, "Common memory sizes in GiB", &MEMORY_SIZES) }
+                { props.text_field("memory") }
+                { props.presets("memory", "Common memory sizes in GiB", &MEMORY_SIZES) }
             </div>
-            { props.text_field(Input::InUse) }
+            { props.text_field("in-use") }
             { props.link_speed() }
             { props.transport() }
             { props.network_note.clone() }
@@ -69,7 +69,7 @@ pub fn Form(props: &FormProps) -> Html {
                 </div>
                 if is_open {
                     <p class="caption">{ "An empty field uses the value in gray." }</p>
-                    { for Input::ASSUMPTIONS.into_iter().map(|input| props.text_field(input)) }
+                    { for ASSUMPTIONS.into_iter().map(|input| props.text_field(input)) }
                 } else {
                     // The key recreates the element when the first values arrive, which avoids a
                     // layout shift.
@@ -81,21 +81,21 @@ pub fn Form(props: &FormProps) -> Html {
     }
 }
 
-fn id(input: Input) -> String {
-    format!("estimate-{}", input.key_label_unit().0)
+fn id(input: Key) -> String {
+    format!("estimate-{input}")
 }
 
 impl FormProps {
-    fn error(&self, input: Input) -> Option<&str> {
+    fn error(&self, input: Key) -> Option<&str> {
         let entry = self.errors.iter().find(|(key, _)| *key == input);
         entry.map(|(_, message)| message.as_str())
     }
 
-    fn message_id(&self, input: Input) -> Option<String> {
+    fn message_id(&self, input: Key) -> Option<String> {
         self.error(input).map(|_| id(input) + "-message")
     }
 
-    fn message(&self, input: Input) -> Html {
+    fn message(&self, input: Key) -> Html {
         html! {
             if let Some(message) = self.error(input) {
                 <p class="migration-error" id={self.message_id(input)} role="alert">{ message }</p>
@@ -103,28 +103,24 @@ impl FormProps {
         }
     }
 
-    fn assumed_value(&self, input: Input) -> Option<&str> {
+    fn assumed_value(&self, input: Key) -> Option<&str> {
         let entry = self.assumptions.iter().find(|(key, _)| *key == input);
         entry.map(|(_, value)| value.as_str())
     }
 
     /// Returns a callback that sets an input to the text that `read` extracts from an event.
-    fn setter<E: 'static>(
-        &self,
-        input: Input,
-        read: impl Fn(E) -> String + 'static,
-    ) -> Callback<E> {
+    fn setter<E: 'static>(&self, input: Key, read: impl Fn(E) -> String + 'static) -> Callback<E> {
         self.on_change.reform(move |event| (input, read(event)))
     }
 
     fn platform(&self, select_ref: NodeRef) -> Html {
-        let input = Input::Platform;
+        let input = "platform";
         let onchange = self.setter(input, |event: Event| {
             event.target_unchecked_into::<HtmlSelectElement>().value()
         });
         html! {
             <div>
-                <label class="label" for={id(input)}>{ input.key_label_unit().1 }</label>
+                <label class="label" for={id(input)}>{ label_and_unit(input).0 }</label>
                 <select id={id(input)} ref={select_ref} {onchange} aria-invalid={self.error(input).map(|_| "true")}
                     aria-describedby={self.message_id(input)}>
                     { platform_options(Some(self.texts.get(input))) }
@@ -134,8 +130,8 @@ impl FormProps {
         }
     }
 
-    fn text_field(&self, input: Input) -> Html {
-        let (_, label, unit) = input.key_label_unit();
+    fn text_field(&self, input: Key) -> Html {
+        let (label, unit) = label_and_unit(input);
         let text = self.texts.get(input);
         let placeholder = self.assumed_value(input).map(str::to_owned);
         // A typed text or a placeholder may have its own unit.
@@ -163,7 +159,7 @@ impl FormProps {
         }
     }
 
-    fn presets(&self, input: Input, label: &str, values: &[&str]) -> Html {
+    fn presets(&self, input: Key, label: &str, values: &[&str]) -> Html {
         let segment = |value: &&str| {
             let value = (*value).to_owned();
             Segment {
@@ -178,8 +174,8 @@ impl FormProps {
     fn link_speed(&self) -> Html {
         html! {
             <div>
-                { self.text_field(Input::Link) }
-                { self.presets(Input::Link, "Common link speeds in Gbit/s", &LINK_SPEEDS) }
+                { self.text_field("link") }
+                { self.presets("link", "Common link speeds in Gbit/s", &LINK_SPEEDS) }
             </div>
         }
     }
@@ -187,34 +183,29 @@ impl FormProps {
     fn workload(&self) -> Html {
         let choices =
             WorkloadProfile::ALL.iter().map(|profile| (profile.word().key, profile.word().label));
-        let on_select = self.setter(Input::Workload, str::to_owned);
-        self.radio_group(
-            Input::Workload,
-            self.texts.get(Input::Workload),
-            choices.collect(),
-            &on_select,
-        )
+        let on_select = self.setter("workload", str::to_owned);
+        self.radio_group("workload", self.texts.get("workload"), choices.collect(), &on_select)
     }
 
     /// The choice of a transport, on a platform that has one.
     fn transport(&self) -> Html {
-        let key = self.texts.get(Input::Platform);
+        let key = self.texts.get("platform");
         let platform = Platform::from_key(key);
         let offered = platform.map(|facts| TransportOption::offered(facts.id)).unwrap_or_default();
-        let chosen = offered.iter().find(|option| option.key() == self.texts.get(Input::Transport));
+        let chosen = offered.iter().find(|option| option.key() == self.texts.get("transport"));
         let Some((platform, default)) = platform.zip(offered.first()) else {
-            return self.message(Input::Transport);
+            return self.message("transport");
         };
         let selected = chosen.or(self.cluster_transport.as_ref()).unwrap_or(default);
-        let on_select = self.setter(Input::Transport, str::to_owned);
+        let on_select = self.setter("transport", str::to_owned);
         let choices = offered.iter().map(|option| (option.key(), option.label_on(platform.id)));
-        self.radio_group(Input::Transport, selected.key(), choices.collect(), &on_select)
+        self.radio_group("transport", selected.key(), choices.collect(), &on_select)
     }
 
     /// `choices` are keys with their labels.
     fn radio_group(
         &self,
-        input: Input,
+        input: Key,
         selected: &str,
         choices: Vec<(&'static str, &'static str)>,
         on_select: &Callback<&'static str>,
@@ -230,7 +221,7 @@ impl FormProps {
         };
         html! {
             <fieldset aria-describedby={self.message_id(input)}>
-                <legend class="label">{ input.key_label_unit().1 }</legend>
+                <legend class="label">{ label_and_unit(input).0 }</legend>
                 <div class="migration-workloads">{ for choices.into_iter().map(option) }</div>
                 { self.message(input) }
             </fieldset>
@@ -240,22 +231,16 @@ impl FormProps {
     /// Lists the assumptions with their values. Advanced ones appear only if the user has entered
     /// them.
     fn assumption_list(&self) -> Html {
-        let is_listed = |input: &Input| {
-            !matches!(
-                input,
-                Input::DirtyRate
-                    | Input::Streams
-                    | Input::WorkingSet
-                    | Input::Throughput
-                    | Input::Setup
-            ) || !self.texts.get(*input).is_empty()
+        let is_listed = |input: &Key| {
+            !matches!(*input, "dirty-rate" | "streams" | "working-set" | "throughput" | "setup")
+                || !self.texts.get(input).is_empty()
         };
-        let row = |input: Input| {
+        let row = |input: Key| {
             (
-                input.key_label_unit().1.to_owned(),
+                label_and_unit(input).0.to_owned(),
                 self.assumed_value(input).unwrap_or("–").to_owned(),
             )
         };
-        facts(Input::ASSUMPTIONS.into_iter().filter(is_listed).map(row))
+        facts(ASSUMPTIONS.into_iter().filter(is_listed).map(row))
     }
 }

@@ -9,8 +9,7 @@ use yew::prelude::*;
 
 use super::inventory::Inventory;
 use super::jobs::{FinishedJob, Job};
-use super::numbers::{SPECS, input_id};
-use super::request::{SizingInputs, id};
+use super::request::{SizingInputs, input_with_id, label_and_unit};
 use crate::report::sizing::SizingAnswer;
 use crate::requests::size::{Hosts, SizeCluster};
 use crate::views::start::vm_rows::{self, sample_rows};
@@ -58,8 +57,9 @@ impl Column {
         };
         let today = today_inputs(options, inventory).filter(|_| has_today).map(|inputs| {
             let request = request(&inputs).map(|same| SizeCluster { hosts: Hosts::Today, ..same });
-            let grows =
-                |request: &SizeCluster| request.growth.hundredths() > 0 && request.years > 0;
+            let grows = |request: &SizeCluster| {
+                request.terms.growth.hundredths() > 0 && request.terms.years > 0
+            };
             column(today_title(request.as_ref().is_ok_and(grows)).to_owned(), None, request)
         });
         let columns = options.iter().enumerate().map(|(position, option)| {
@@ -110,7 +110,7 @@ impl Column {
                 let names = list(request.clusters.iter().map(|plan| &plan.name), max_names);
                 match request.clusters.len() {
                     1 => names,
-                    _ if request.keeps_separate => format!("{names}, each by itself"),
+                    _ if request.keeps_separate() => format!("{names}, each by itself"),
                     _ => format!("{names}, merged"),
                 }
             }
@@ -124,19 +124,14 @@ impl Column {
     }
 }
 
-/// The label of the text input with this id in the first option. A report shows errors without their inputs.
+/// The label of the input with this id in the first option. A report shows errors without their inputs.
 fn field_name(input: &str) -> Option<&'static str> {
     let input = input.strip_suffix("-1").unwrap_or(input);
-    let labels = [
-        (id::COUNT, "Count"),
-        (id::MEMORY, "Memory"),
-        (id::CORES, "Cores"),
-        (id::GROWTH, "Yearly growth"),
-        (id::YEARS, "Years"),
-        (id::CORE_PRICE, "Price per core"),
-    ];
-    let label = labels.into_iter().find(|(id, _)| *id == input).map(|(_, label)| label);
-    label.or_else(|| Some(SPECS.iter().find(|spec| input_id(spec.input) == input)?.label))
+    match input_with_id(input)? {
+        SizingInput::Count => Some("Count"),
+        SizingInput::Platforms => None,
+        key => Some(label_and_unit(key)?.0),
+    }
 }
 
 /// The inputs for the present hosts, if all options use the VMs of one cluster that has some.
@@ -151,8 +146,11 @@ pub fn today_inputs(options: &[SizingInputs], inventory: &Inventory) -> Option<S
     let [plan] = <[_; 1]>::try_from(plans(options.first()?)).ok()?;
     let is_shared = options.iter().all(|other| plans(other) == [plan.clone()]);
     let mut inputs = options[0].for_today(&plan);
-    if options.iter().any(|other| other.failures != inputs.failures) {
-        inputs.failures.clear();
+    if options
+        .iter()
+        .any(|other| other.get(SizingInput::Failures) != inputs.get(SizingInput::Failures))
+    {
+        inputs.set(SizingInput::Failures, String::new());
     }
     (is_shared && plan.host_count() > 0 && !inputs.awaits_vms()).then_some(inputs)
 }

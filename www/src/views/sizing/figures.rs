@@ -188,7 +188,7 @@ fn cell(answer: &SizingAnswer, label: &str, text: &str, scale: u64) -> Html {
 /// A cell that is still being calculated. It has the height of its result.
 fn placeholder(column: &Column, label: &str) -> Html {
     let is_sized =
-        column.request.as_ref().is_ok_and(|request| matches!(request.hosts, Hosts::New { .. }));
+        column.request.as_ref().is_ok_and(|request| matches!(request.hosts, Hosts::New(_)));
     match label {
         FAILURES => {
             html! { <><p class="sizing-status">{ "…" }</p><p class={classes!("sizing-reason", is_sized.then_some("is-counted"))} /></> }
@@ -203,19 +203,19 @@ pub fn names_subject(columns: &[Column]) -> bool {
     let mut requests = options.filter_map(|column| column.request.as_ref().ok()).peekable();
     let Some(first) = requests.peek().copied() else { return false };
     requests.any(|request| {
-        !matches!(request.hosts, Hosts::New { .. } | Hosts::Typed { .. } | Hosts::Same)
+        !matches!(request.hosts, Hosts::New(_) | Hosts::Typed(..) | Hosts::Same)
             || request.clusters.len() > 1
-            || (&request.clusters, &request.vms, &request.exclude)
-                != (&first.clusters, &first.vms, &first.exclude)
+            || (&request.clusters, &request.vms, &request.terms.exclude)
+                != (&first.clusters, &first.vms, &first.terms.exclude)
     })
 }
 
 fn subject(column: &Column, answer: &SizingAnswer) -> String {
     match column.request.as_ref().map(|request| &request.hosts) {
-        Ok(Hosts::New { .. }) if !answer.separate.is_empty() => {
+        Ok(Hosts::New(_)) if !answer.separate.is_empty() => {
             format!("Each of the {} clusters on new hosts", answer.parts.len())
         }
-        Ok(Hosts::New { .. } | Hosts::Typed { .. }) => capitalized(&column.scope(usize::MAX)),
+        Ok(Hosts::New(_) | Hosts::Typed(..)) => capitalized(&column.scope(usize::MAX)),
         _ => answer.subject.clone(),
     }
 }

@@ -13,13 +13,11 @@ use yew::prelude::*;
 
 use super::folded::{FoldedInput, Part, fold};
 use super::inventory::Inventory;
-use super::numbers::{SPECS, input_id};
 use super::option_inputs::{OptionInputs, select};
-use super::request::{DEFAULT_STORAGE, ROOM, SizingInputs, VmSource, id};
+use super::request::{DEFAULT_STORAGE, ROOM, SizingInputs, VmSource, id, input_id, label_and_unit};
 use super::store;
-use crate::kit::inputs::{FormErrors, TextInput};
+use crate::kit::inputs::FormErrors;
 use crate::kit::patches;
-use crate::requests::size::NumericInput;
 use crate::shared::Shared;
 use crate::state::{Action, Patch};
 use crate::views::start::vm_rows;
@@ -86,36 +84,35 @@ impl<'a> SizingForm<'a> {
         patches(&self.onchange, change)
     }
 
-    /// Returns a callback that sets the optional input `name`.
+    /// Returns a callback that sets the input `name`.
     fn setter(&self, name: SizingInput) -> Callback<String> {
         self.edit(move |inputs, text| inputs.set(name, text))
     }
 
     /// The inputs for those `numbers` that apply to some option.
-    fn numbers(&self, numbers: &[NumericInput]) -> Vec<FoldedInput> {
-        let is_used = |number| {
-            self.inputs.uses(number) || self.options.iter().any(|option| option.inputs.uses(number))
+    fn numbers(&self, numbers: &[SizingInput]) -> Vec<FoldedInput> {
+        let is_used = |name: &SizingInput| {
+            self.inputs.uses(*name) || self.options.iter().any(|option| option.inputs.uses(*name))
         };
-        let specs =
-            numbers.iter().filter_map(|number| SPECS.iter().find(|spec| spec.number == *number));
-        let inputs = specs.filter(|spec| is_used(spec.number)).map(|spec| {
-            let (id, name) = (input_id(spec.input), spec.input);
-            let input = TextInput::new(&id, spec.label, self.inputs.get(name), self.setter(name));
-            let years = self.inputs.default_license_years().to_string();
-            let default =
-                if spec.number == NumericInput::LicenseYears { &years } else { spec.placeholder };
-            FoldedInput::text(input.unit(spec.unit()).placeholder(default), &self.errors)
+        let years = self.inputs.default_license_years().to_string();
+        let inputs = numbers.iter().copied().filter(is_used).map(|name| {
+            let default = match name {
+                SizingInput::TotalVms | SizingInput::TotalVcpus | SizingInput::TotalMemory => "",
+                SizingInput::TotalDisk | SizingInput::TotalLoad => "Unknown",
+                SizingInput::MaxUtilization => "No limit",
+                SizingInput::LicenseYears => &years,
+                _ => "Default",
+            };
+            let id = input_id(name);
+            let input = self.inputs.text_input(&id, name, self.setter(name));
+            FoldedInput::text(input.placeholder(default), &self.errors)
         });
         inputs.collect()
     }
 
     /// An optional input with a list. Each choice is a key and a label.
-    fn choice(
-        &self,
-        name: SizingInput,
-        label: &'static str,
-        choices: &[(&str, &str)],
-    ) -> FoldedInput {
+    fn choice(&self, name: SizingInput, choices: &[(&str, &str)]) -> FoldedInput {
+        let (label, _) = label_and_unit(name).unwrap_or_default();
         let (id, value) = (input_id(name), self.inputs.get(name));
         let chosen = choices.iter().find(|(key, _)| *key == value);
         let all = [("", "Default")].into_iter().chain(choices.iter().copied());
@@ -177,7 +174,7 @@ impl<'a> SizingForm<'a> {
     }
 
     fn vm_inputs(&self) -> Html {
-        use NumericInput::{TotalDisk, TotalLoad, TotalMemory, TotalVcpus, TotalVms};
+        use SizingInput::{TotalDisk, TotalLoad, TotalMemory, TotalVcpus, TotalVms};
         let inputs = self.inputs;
         // The heading already asks for the VMs.
         let errors = if inputs.awaits_vms() { &FormErrors::default() } else { &self.errors };
@@ -232,7 +229,7 @@ impl<'a> SizingForm<'a> {
 
     /// Renders the choice of what to survive.
     fn target(&self) -> Html {
-        let value = match self.inputs.failures.as_str() {
+        let value = match self.inputs.get(SizingInput::Failures) {
             "" => self.inputs.default_target(self.inventory),
             _ if self.errors.get(id::FAILURES).is_some() => String::new(),
             own => own.to_owned(),
@@ -258,19 +255,16 @@ impl<'a> SizingForm<'a> {
         let choices = [(DEFAULT_STORAGE, default), (HYPERCONVERGED, "Hyperconverged")]
             .into_iter()
             .chain(kinds);
-        let onchange = self.edit(|inputs, key| inputs.storage = key);
-        select(
-            id::STORAGE,
-            ("Storage", "label"),
-            choices,
-            &self.inputs.storage,
-            &onchange,
-            &self.errors,
-        )
+        let (value, onchange) =
+            (self.inputs.get(SizingInput::Storage), self.setter(SizingInput::Storage));
+        select(id::STORAGE, ("Storage", "label"), choices, value, &onchange, &self.errors)
     }
 
     fn folded_parts(&self, mut core_prices: Vec<FoldedInput>) -> [Part; 4] {
-        use NumericInput::*;
+        use SizingInput::{
+            Clock, CpuTarget, Exclude, HostReserve, LicenseYears, MaxUtilization, MemoryTarget,
+            MinHosts, Ratio, Reduction, ReservedCores, StorageTarget,
+        };
         let margins = [
             MemoryTarget,
             MaxUtilization,
@@ -284,17 +278,16 @@ impl<'a> SizingForm<'a> {
         let protections =
             Vec::from_iter(Protection::ALL.iter().map(|kind| (kind.word().key, kind.word().label)));
         let mut drives = self.numbers(&[Reduction, StorageTarget]);
-        drives.push(self.choice(SizingInput::Protection, "Data protection", &protections));
-        drives.push(self.choice(
-            SizingInput::DiskSpace,
-            "Disk space",
-            &[("used", "Used"), ("provisioned", "Provisioned")],
-        ));
+        drives.push(self.choice(SizingInput::Protection, &protections));
+        drives.push(
+            self.choice(
+                SizingInput::DiskSpace,
+                &[("used", "Used"), ("provisioned", "Provisioned")],
+            ),
+        );
         core_prices.extend(self.numbers(&[LicenseYears]));
         let exclude = self.inputs.source.is_inventory().then(|| {
-            let (text, oninput) =
-                (self.inputs.get(SizingInput::Exclude), self.setter(SizingInput::Exclude));
-            let input = TextInput::new("sizing-exclude", "Exclude VMs by name", text, oninput);
+            let input = self.inputs.text_input("sizing-exclude", Exclude, self.setter(Exclude));
             FoldedInput::text(input.for_text().placeholder("Such as test-*, old-db"), &self.errors)
         });
         [
@@ -325,20 +318,10 @@ impl<'a> SizingForm<'a> {
     }
 
     fn growth(&self) -> Html {
-        let (inputs, errors) = (self.inputs, &self.errors);
-        let growth = TextInput::new(
-            id::GROWTH,
-            "Yearly growth",
-            &inputs.growth,
-            self.edit(|inputs, text| inputs.growth = text),
-        );
-        let years = TextInput::new(
-            id::YEARS,
-            "Years",
-            &inputs.years,
-            self.edit(|inputs, text| inputs.years = text),
-        );
-        html! { <>{ growth.unit("%").placeholder("0").labeled(errors) }{ years.labeled(errors) }</> }
+        let inputs = [(id::GROWTH, SizingInput::Growth), (id::YEARS, SizingInput::Years)];
+        let [growth, years] =
+            inputs.map(|(id, name)| self.inputs.text_input(id, name, self.setter(name)));
+        html! { <>{ growth.placeholder("0").labeled(&self.errors) }{ years.labeled(&self.errors) }</> }
     }
 }
 

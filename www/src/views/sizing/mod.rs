@@ -13,7 +13,6 @@ mod host_file;
 mod host_source;
 mod inventory;
 mod jobs;
-mod numbers;
 mod option_inputs;
 mod option_tables;
 mod request;
@@ -194,4 +193,12 @@ fn option_header(
             }
         </div>
     }
+}
+
+/// The key of the first invalid input in an address, while no cluster is open.
+#[cfg(not(target_arch = "wasm32"))]
+pub fn invalid_input(params: &[(String, String)]) -> Option<String> {
+    let inventory = Inventory::default();
+    let (_, errors) = SizingInputs::from_params(params, &inventory).pop()?.request(&inventory, 0);
+    Some(errors.first_id()?.trim_start_matches("sizing-").trim_end_matches("-1").to_owned())
 }

@@ -1,5 +1,6 @@
 //! The inputs in an option's column: its hosts, platform, name, drives and host price. Also its core price.
 
+use headroom_analysis::sizing::{MERGED, SEPARATE};
 use headroom_model::base::words::counted;
 use headroom_model::model::SizingInput;
 use web_sys::HtmlSelectElement;
@@ -9,11 +10,9 @@ use super::folded::{FoldedInput, own_fold};
 use super::host_file::HostFile;
 use super::host_source::HostSource;
 use super::inventory::Inventory;
-use super::numbers::SPECS;
-use super::request::{MERGED, SEPARATE, SizingInputs, id, platform_choices};
+use super::request::{SizingInputs, id, input_id, platform_choices};
 use super::store;
 use crate::kit::inputs::{FormErrors, TextInput};
-use crate::requests::size::NumericInput;
 use crate::state::Action;
 
 /// The state that the inputs of one option are rendered from.
@@ -66,29 +65,21 @@ impl OptionInputs<'_> {
             vec![FoldedInput { change: None, ..FoldedInput::text(name.for_text(), self.errors) }];
         let gpus = self.inputs.default_gpus(self.inventory).map(|gpus| gpus.to_string());
         let own = [
-            (NumericInput::Drives, id::DRIVES),
-            (NumericInput::DriveSize, id::DRIVE_SIZE),
-            (NumericInput::Gpus, id::GPUS),
+            (SizingInput::Drives, "Optional"),
+            (SizingInput::DriveSize, "Optional"),
+            (SizingInput::Gpus, gpus.as_deref().unwrap_or("None")),
         ];
-        for (number, id) in own.into_iter().filter(|(number, _)| self.inputs.uses(*number)) {
-            let Some(spec) = SPECS.iter().find(|spec| spec.number == number) else { continue };
-            let (id, default) =
-                (self.id(id), gpus.as_deref().filter(|_| number == NumericInput::Gpus));
-            let input = TextInput::new(
-                &id,
-                spec.label,
-                self.inputs.get(spec.input),
-                self.setter(spec.input),
-            );
-            let input = input.unit(spec.unit()).placeholder(default.unwrap_or(spec.placeholder));
-            inputs.push(FoldedInput::text(input, self.errors));
+        for (name, default) in own.into_iter().filter(|(name, _)| self.inputs.uses(*name)) {
+            let id = self.id(&input_id(name));
+            let input = self.inputs.text_input(&id, name, self.setter(name));
+            inputs.push(FoldedInput::text(input.placeholder(default), self.errors));
         }
         own_fold("Name, drives and GPUs", &inputs)
     }
 
     /// The input for the price of a host, if the option with this name buys hosts.
     pub fn host_price(&self, column: &str) -> Option<Html> {
-        self.inputs.uses(NumericInput::HostPrice).then(|| {
+        self.inputs.uses(SizingInput::HostPrice).then(|| {
             let (id, label) = (self.id(id::HOST_PRICE), format!("Price per host, {}", column.to_lowercase()));
             let input = TextInput::new(&id, &label, self.inputs.get(SizingInput::HostPrice), self.setter(SizingInput::HostPrice));
             html! { <>{ input.unit("per host").placeholder("Price").in_row(self.errors) }{ self.errors.message(&id) }</> }
@@ -191,22 +182,12 @@ impl OptionInputs<'_> {
             self.inputs.get(SizingInput::Count),
             self.setter(SizingInput::Count),
         );
-        let memory = TextInput::new(
-            &ids[1],
-            "Memory",
-            &self.inputs.memory,
-            self.edit(|inputs, text| inputs.memory = text),
-        );
-        let cores = TextInput::new(
-            &ids[2],
-            "Cores",
-            &self.inputs.cores,
-            self.edit(|inputs, text| inputs.cores = text),
-        );
+        let [memory, cores] = [(&ids[1], SizingInput::Memory), (&ids[2], SizingInput::Cores)]
+            .map(|(id, name)| self.inputs.text_input(id, name, self.setter(name)));
         html! {
             <>
                 <div class="sizing-size">
-                    { for [count.placeholder(&auto), memory.unit("GiB"), cores].map(|input| input.without_error(self.errors)) }
+                    { for [count.placeholder(&auto), memory, cores].map(|input| input.without_error(self.errors)) }
                 </div>
                 <>{ for ids.iter().map(|id| self.errors.message(id)) }</>
             </>

@@ -9,22 +9,24 @@
 
 use std::collections::BTreeMap;
 
-use headroom_analysis::sizing::{Request, differing_datacenters};
+use headroom_analysis::sizing::{
+    Grouping, HostDetails, HostModel, MERGED, Request, Totals, differing_datacenters,
+};
 use headroom_model::edit::rooms::survives_one_room;
+use headroom_model::form::Form;
 use headroom_model::model::bounds::MAX_HOSTS;
 use headroom_model::model::platform::{Platform, canonical_key};
-use headroom_model::model::{Plan, PlatformId, Protection, SizingInput, SizingOption, VmGroup};
-use headroom_model::settings::choices::Choice;
-use headroom_model::units::{Percent, excerpt, parse_percent};
+use headroom_model::model::{Plan, PlatformId, SizingInput, SizingOption, VmGroup};
+use headroom_model::units::{Memory, excerpt, parse_percent};
+use yew::Callback;
 
 use super::default_host::default_host;
 use super::host_source::{HostSource, TYPED};
 use super::inventory::Inventory;
-use super::numbers::{CORE_PRICE, SPECS, input_id};
 use super::vm_sizes;
-use crate::kit::inputs::{self, FormErrors};
+use crate::kit::inputs::{self, FormErrors, TextInput};
 use crate::percent::{escape, unescape};
-use crate::requests::size::{Hosts, NumericInput, SizeCluster};
+use crate::requests::size::{Hosts, SizeCluster};
 use crate::shared::Shared;
 use crate::state::sizing::host_target;
 pub use crate::views::start::ROOM;
@@ -47,15 +49,8 @@ pub mod id {
     pub const CORE_PRICE: &str = "sizing-coreprice";
     pub const GROUPING: &str = "sizing-grouping";
     pub const NAME: &str = "sizing-name";
-    pub const DRIVES: &str = "sizing-drives";
-    pub const DRIVE_SIZE: &str = "sizing-drivesize";
-    pub const GPUS: &str = "sizing-gpus";
 
-    /// The inputs that each option has for itself.
-    pub const OWN: [&str; 10] =
-        [HOSTS, COUNT, MEMORY, CORES, PLATFORMS, HOST_PRICE, CORE_PRICE, DRIVES, DRIVE_SIZE, GPUS];
-
-    /// The id of such an input in the option at this position.
+    /// The id of an input that each option has for itself, in the option at this position.
     pub fn in_option(id: &str, position: usize) -> String {
         format!("{id}-{}", position + 1)
     }
@@ -65,9 +60,28 @@ pub mod id {
 /// storage elsewhere.
 pub const DEFAULT_STORAGE: &str = "default";
 
-/// The keys for what becomes of several clusters.
-pub const SEPARATE: &str = "separate";
-pub const MERGED: &str = "merged";
+/// The element id of an input.
+pub fn input_id(input: SizingInput) -> String {
+    match input {
+        SizingInput::TodayCorePrice => id::CORE_PRICE.to_owned(),
+        _ => format!("sizing-{}", input.key()),
+    }
+}
+
+/// The input with this element id.
+pub fn input_with_id(id: &str) -> Option<SizingInput> {
+    let listed = SizingInput::from_key(id.strip_prefix("sizing-")?);
+    listed.or((id == id::CORE_PRICE).then_some(SizingInput::TodayCorePrice))
+}
+
+/// The label of an input and the unit of a bare number, from its row.
+pub fn label_and_unit(key: SizingInput) -> Option<(&'static str, &'static str)> {
+    fn find<R: Form>(key: R::Key) -> Option<(&'static str, &'static str)> {
+        R::input(key).map(|input| (input.label, input.symbol()))
+    }
+    let of_host = find::<HostModel>(key).or(find::<HostDetails>(key));
+    of_host.or(find::<Request>(key)).or(find::<Totals>(key))
+}
 
 /// Whether each option has this input for itself.
 fn is_own(input: SizingInput) -> bool {
@@ -90,11 +104,15 @@ fn is_own(input: SizingInput) -> bool {
     )
 }
 
+/// The inputs that an option has even if they are empty.
+const ALWAYS_SAVED: [SizingInput; 5] = {
+    use SizingInput::*;
+    [Memory, Cores, Storage, Growth, Years]
+};
+
 const TOTALS: [SizingInput; 3] =
     [SizingInput::TotalVms, SizingInput::TotalVcpus, SizingInput::TotalMemory];
 
-const MAX_FAILURES: u32 = 32;
-const MAX_YEARS: u32 = 30;
 const PLATFORMS_WITHOUT_CLUSTER: [PlatformId; 3] =
     [PlatformId::HyperV2025, PlatformId::Vsphere8, PlatformId::Proxmox];
 
@@ -156,20 +174,10 @@ pub struct SizingInputs {
     pub clusters: Vec<usize>,
     pub rows: Vec<Row>,
     pub hosts: HostSource,
-    /// The memory per host, in GiB unless the text has a unit.
-    pub memory: String,
-    pub cores: String,
     /// The key of the platform or its version. Empty if the URL has no known one.
     pub platform: String,
-    /// The host failures to survive, or [`ROOM`]. Empty unless that differs from the target of the plans.
-    pub failures: String,
-    /// `DEFAULT_STORAGE`, or one of `Request::storage_keys`.
-    pub storage: String,
-    /// The yearly growth in percent.
-    pub growth: String,
-    pub years: String,
-    /// The optional inputs that are not empty.
-    optional: BTreeMap<SizingInput, String>,
+    /// The texts of the other inputs that are not empty.
+    texts: BTreeMap<SizingInput, String>,
     /// Whether the open cluster has hosts but no VMs.
     lacks_vms: bool,
     /// Errors in URL values that no input can display. The next edit drops those values.
@@ -204,19 +212,15 @@ impl SizingInputs {
             keys.filter(|key| plans.iter().any(|plan| current_version(plan) == *key)).collect()
         };
         let typed_vms = inventory.typed_vms().filter(|vms| !vms.is_empty());
+        let defaults =
+            [&*gib.to_string(), &*cores.to_string(), DEFAULT_STORAGE, "0", "3"].map(str::to_owned);
         let inputs = SizingInputs {
             source,
             clusters: inventory.cluster_numbers(),
             rows: typed_vms.map_or_else(|| initial_rows(lacks_vms), vm_rows::from_groups),
             hosts: HostSource::New,
-            memory: gib.to_string(),
-            cores: cores.to_string(),
             platform: String::new(),
-            failures: String::new(),
-            storage: DEFAULT_STORAGE.to_owned(),
-            growth: "0".to_owned(),
-            years: "3".to_owned(),
-            optional: BTreeMap::new(),
+            texts: ALWAYS_SAVED.into_iter().zip(defaults).collect(),
             lacks_vms,
             url_errors: FormErrors::default(),
         };
@@ -244,13 +248,8 @@ impl SizingInputs {
         let param = |input| option.get(input);
         let (mut inputs, mut platforms) =
             SizingInputs::new(inventory, param(SizingInput::Vms) == Some("fleet"));
-        for (name, text) in inputs.text_fields() {
-            if let Some(value) = param(name) {
-                *text = unescape(value);
-            }
-        }
-        // The optional inputs follow the years.
-        for (input, text) in option.iter().filter(|(input, _)| *input > SizingInput::Years) {
+        // The plain texts start with the memory.
+        for (input, text) in option.iter().filter(|(input, _)| *input >= SizingInput::Memory) {
             inputs.set(input, unescape(text));
         }
         let onto = unescape(param(SizingInput::Onto).unwrap_or_default());
@@ -305,14 +304,14 @@ impl SizingInputs {
                 ),
             ),
         }
-        let has_same_target = |plan: &Shared<Plan>| match &*inputs.failures {
+        let has_same_target = |plan: &Shared<Plan>| match inputs.get(SizingInput::Failures) {
             ROOM => survives_one_room(plan),
             _ => host_target(plan).is_some(),
         };
         if inputs.settings(inventory).iter().all(has_same_target)
-            && inputs.failures == inputs.default_target(inventory)
+            && inputs.get(SizingInput::Failures) == inputs.default_target(inventory)
         {
-            inputs.failures.clear();
+            inputs.set(SizingInput::Failures, String::new());
         }
         platforms.into_iter().map(|key| inputs.clone().with_platform(key)).collect()
     }
@@ -352,9 +351,9 @@ impl SizingInputs {
         }
     }
 
-    /// The text of an optional input.
+    /// The text of an input. That of the failures is empty unless it differs from the target of the plans.
     pub fn get(&self, input: SizingInput) -> &str {
-        self.optional.get(&input).map_or("", String::as_str)
+        self.texts.get(&input).map_or("", String::as_str)
     }
 
     /// The text of the core price on its platform.
@@ -369,10 +368,10 @@ impl SizingInputs {
         }
     }
 
-    /// Changes an optional input.
+    /// Changes an input.
     pub fn set(&mut self, input: SizingInput, text: String) {
-        self.optional.insert(input, text);
-        self.optional.retain(|_, text| !text.is_empty());
+        self.texts.insert(input, text);
+        self.texts.retain(|_, text| !text.is_empty());
     }
 
     /// Whether the source has VMs without any further entry. Example rows do not count beside real VMs.
@@ -452,8 +451,12 @@ impl SizingInputs {
 
     /// The years of licenses if none are entered: those of the growth, if there is any.
     pub fn default_license_years(&self) -> u32 {
-        let grows = parse_percent(&self.growth).is_ok_and(|growth| growth.hundredths() > 0);
-        inputs::integer(&self.years, 1..=MAX_YEARS).ok().filter(|_| grows).unwrap_or(1)
+        let grows = parse_percent(self.get(SizingInput::Growth))
+            .is_ok_and(|growth| growth.hundredths() > 0);
+        let (mut request, years) = (Request::default(), self.get(SizingInput::Years));
+        let read =
+            Request::input(SizingInput::LicenseYears).map(|row| row.read(&mut request, years));
+        request.license_years.filter(|_| grows && read == Some(Ok(()))).unwrap_or(1)
     }
 
     /// The plans that provide the target and the other settings, also for entered VMs.
@@ -473,7 +476,7 @@ impl SizingInputs {
             url_errors: FormErrors::default(),
             ..self.clone()
         };
-        if let Some(price) = self.optional.get(&SizingInput::TodayCorePrice) {
+        if let Some(price) = self.texts.get(&SizingInput::TodayCorePrice) {
             today.set_core_price(price.clone());
         }
         today
@@ -484,29 +487,31 @@ impl SizingInputs {
         self.source.is_inventory() || self.lacks_vms
     }
 
-    /// Whether a number applies to the sources of the VMs and the hosts.
-    pub fn uses(&self, number: NumericInput) -> bool {
-        match number {
-            NumericInput::TotalVms | NumericInput::TotalVcpus | NumericInput::TotalMemory => {
-                self.source == VmSource::Totals
-            }
-            NumericInput::TotalDisk | NumericInput::TotalLoad => !self.source.is_inventory(),
-            NumericInput::MinHosts => self.is_sized(),
-            NumericInput::Gpus => self.hosts == HostSource::New,
-            NumericInput::HostPrice | NumericInput::Clock => {
-                matches!(self.hosts, HostSource::New | HostSource::File)
-            }
+    /// Whether an input applies to the sources of the VMs and the hosts, and its text is meant for its row.
+    pub fn uses(&self, input: SizingInput) -> bool {
+        use SizingInput::*;
+        match input {
+            TotalVms | TotalVcpus | TotalMemory => self.source == VmSource::Totals,
+            TotalDisk | TotalLoad => !self.source.is_inventory(),
+            Exclude => self.source.is_inventory(),
+            MinHosts => self.is_sized(),
+            Memory | Cores | Gpus => self.hosts == HostSource::New,
+            HostPrice | Clock => matches!(self.hosts, HostSource::New | HostSource::File),
+            Failures => self.get(input) != ROOM,
+            Storage => self.get(input) != DEFAULT_STORAGE,
             _ => true,
         }
     }
 
-    /// The name patterns of the VMs to exclude.
-    pub fn exclusions(&self) -> Vec<String> {
-        let patterns = self.get(SizingInput::Exclude).split(',').map(str::trim);
-        patterns
-            .filter(|pattern| self.source.is_inventory() && !pattern.is_empty())
-            .map(str::to_owned)
-            .collect()
+    /// A field with the label and the unit of an input's row.
+    pub fn text_input<'a>(
+        &'a self,
+        id: &'a str,
+        input: SizingInput,
+        oninput: Callback<String>,
+    ) -> TextInput<'a> {
+        let (label, unit) = label_and_unit(input).unwrap_or_default();
+        TextInput::new(id, label, self.get(input), oninput).unit(unit)
     }
 
     /// The clusters whose VMs are sized.
@@ -550,18 +555,6 @@ impl SizingInputs {
         }
     }
 
-    /// The plain text inputs.
-    fn text_fields(&mut self) -> [(SizingInput, &mut String); 6] {
-        [
-            (SizingInput::Memory, &mut self.memory),
-            (SizingInput::Cores, &mut self.cores),
-            (SizingInput::Failures, &mut self.failures),
-            (SizingInput::Storage, &mut self.storage),
-            (SizingInput::Growth, &mut self.growth),
-            (SizingInput::Years, &mut self.years),
-        ]
-    }
-
     /// The option to save. Defaults are included, because they would differ for a recipient's
     /// cluster. Rows that equal `plan_vms` refer to the plan, and so follow its later edits. So do
     /// the example's rows while the plan has no VMs.
@@ -599,14 +592,10 @@ impl SizingInputs {
             option.set(SizingInput::Onto, key);
         }
         option.set(SizingInput::Platforms, self.platform.clone());
-        for (input, text) in self.clone().text_fields() {
-            option.set(input, escape(text));
-        }
-        for (input, text) in &self.optional {
-            option.set(*input, escape(text));
+        for input in self.texts.keys().copied().chain(ALWAYS_SAVED) {
+            option.set(input, escape(self.get(input)));
         }
         for (input, is_used) in [
-            (SizingInput::Failures, !self.failures.is_empty()),
             (SizingInput::Exclude, self.source.is_inventory()),
             (SizingInput::HostFile, self.hosts == HostSource::File),
         ] {
@@ -626,7 +615,7 @@ impl SizingInputs {
         let mut errors = self.url_errors.clone();
         let request = self.parse(inventory, &mut errors).filter(|_| errors.first_id().is_none());
         let own_id = |id: String| {
-            if id::OWN.contains(&id.as_str()) { id::in_option(&id, position) } else { id }
+            if input_with_id(&id).is_some_and(is_own) { id::in_option(&id, position) } else { id }
         };
         (request, errors.renamed(own_id))
     }
@@ -638,89 +627,80 @@ impl SizingInputs {
         if self.source == VmSource::Fleet && clusters.is_empty() {
             errors.add(id::SOURCE, "Select at least one cluster.");
         }
-        // `None` uses the VMs of `clusters`. Totals are passed in `numbers`.
+        // `None` uses the VMs of `clusters`. Totals are passed in `terms`.
         let vms = match self.source {
             VmSource::Cluster | VmSource::Fleet => None,
             VmSource::Rows => Some(vm_rows::parse(&self.rows, &[], errors)),
             VmSource::Totals => Some(Vec::new()),
         };
-        let hosts = self.parse_hosts(inventory, errors);
+        let mut model = self.read(HostModel::new(Memory::ZERO, 0), errors);
         if self.platform.is_empty() {
             errors.add(id::PLATFORMS, "Select a platform.");
         }
-        let invalid_message = |noun: &str, text: &str| {
-            format!("The address has the invalid {noun} “{}”. Select one here.", excerpt(text))
-        };
+        let mut terms = Box::new(self.read(Request::default(), errors));
+        let mut totals = self.read(Totals::new(0, 0, Memory::ZERO), errors);
+        model.details = self.read(HostDetails::default(), errors);
+        if self.uses(SizingInput::Gpus) {
+            model.details.gpus = model.details.gpus.or(self.default_gpus(inventory));
+        }
+        let (disk, cpu_load) = (totals.storage, totals.cpu_load.take());
+        terms.totals = (self.source == VmSource::Totals).then_some(totals);
+        (terms.given_hosts, terms.replaces_manager) = (model.details, true);
+        terms.license_years.get_or_insert(self.default_license_years());
         let keeps_separate = self.keeps_separate(inventory) == Some(true);
+        terms.grouping = Some(if keeps_separate { Grouping::Separate } else { Grouping::Merged });
+        terms.two_rooms = self.get(SizingInput::Failures) == ROOM;
         let shares_target =
             clusters.len() > 1 && !keeps_separate && self.default_target(inventory) != ROOM;
-        let failures = match self.failures.as_str() {
-            "" => Ok(shares_target.then(|| self.plan_target(inventory))),
-            ROOM => Ok(None),
-            own => inputs::integer(own, 0..=MAX_FAILURES).map(Some),
-        };
-        let failures = errors
-            .check(id::FAILURES, failures.map_err(|_| invalid_message("target", &self.failures)));
-        if self.storage != DEFAULT_STORAGE
-            && !Request::storage_keys().contains(&self.storage.as_str())
-        {
-            errors.add(id::STORAGE, invalid_message("storage", &self.storage));
+        if shares_target && !terms.two_rooms {
+            terms.tolerate.get_or_insert(self.plan_target(inventory));
         }
-        let growth = errors.check(id::GROWTH, parse_optional_percent(&self.growth, 0, 1_000));
-        let years = errors.check(id::YEARS, inputs::integer(&self.years, 0..=MAX_YEARS));
-        let protection = Protection::of_key(self.get(SizingInput::Protection));
-        let count_provisioned = match self.get(SizingInput::DiskSpace) {
-            "used" => Some(false),
-            "provisioned" => Some(true),
-            _ => None,
-        };
-        for (name, is_known) in [
-            (SizingInput::Protection, protection.is_some()),
-            (SizingInput::DiskSpace, count_provisioned.is_some()),
-        ] {
-            if !is_known && !self.get(name).is_empty() {
-                errors.add(&input_id(name), invalid_message("value", self.get(name)));
-            }
-        }
-        let mut numbers = self.parse_numbers(errors);
-        // The first entry for a number counts.
-        let gpus = self.default_gpus(inventory).filter(|_| self.uses(NumericInput::Gpus));
-        numbers.extend(gpus.map(|gpus| (NumericInput::Gpus, gpus.into())));
-        numbers.push((NumericInput::LicenseYears, self.default_license_years().into()));
+        let (hosts, platform) =
+            (self.parse_hosts(model, inventory, errors)?, self.platform.clone());
         Some(SizeCluster {
             vms,
             clusters,
-            platform: self.platform.clone(),
-            hosts: hosts?,
-            failures: failures?,
-            two_rooms: self.failures == ROOM,
-            keeps_separate,
+            disk,
+            cpu_load,
+            platform,
+            hosts,
+            terms,
             lists_items: false,
-            storage: self.storage.clone(),
-            protection,
-            count_provisioned,
-            exclude: self.exclusions(),
-            growth: growth?.unwrap_or_default(),
-            years: years?,
-            numbers,
         })
     }
 
-    fn parse_hosts(&self, inventory: &Inventory, errors: &mut FormErrors) -> Option<Hosts> {
+    /// Passes the texts that apply to the rows of one table.
+    fn read<R: Form<Key = SizingInput>>(&self, mut request: R, errors: &mut FormErrors) -> R {
+        for input in R::INPUTS {
+            let Some(key) = input.key.filter(|key| self.uses(*key)) else { continue };
+            let (text, is_required) = match key {
+                SizingInput::Platforms => (&*self.platform, false),
+                SizingInput::TodayCorePrice => (self.core_price(), false),
+                SizingInput::Storage | SizingInput::Years => (self.get(key), true),
+                SizingInput::Drives => {
+                    (self.get(key), !self.get(SizingInput::DriveSize).trim().is_empty())
+                }
+                _ => (self.get(key), input.is_required),
+            };
+            let texts = text.split(|letter| input.is_list && letter == ',').map(str::trim);
+            for text in texts.filter(|text| is_required || !text.is_empty()) {
+                errors.check(&input_id(key), input.read(&mut request, text));
+            }
+        }
+        request
+    }
+
+    fn parse_hosts(
+        &self,
+        model: HostModel,
+        inventory: &Inventory,
+        errors: &mut FormErrors,
+    ) -> Option<Hosts> {
         let hosts = match self.hosts {
+            HostSource::New if self.is_sized() => Ok(Hosts::New(model)),
             HostSource::New => {
-                let count = (!self.is_sized()).then(|| {
-                    errors.check(
-                        id::COUNT,
-                        inputs::integer(self.get(SizingInput::Count), 1..=MAX_HOSTS as u32),
-                    )
-                });
-                let memory = errors.check(id::MEMORY, inputs::host_memory(&self.memory));
-                let cores = errors.check(id::CORES, inputs::cpu_count(&self.cores));
-                Ok(match count {
-                    None => Hosts::New { memory: memory?, cores: cores? },
-                    Some(count) => Hosts::Typed { count: count?, memory: memory?, cores: cores? },
-                })
+                let count = inputs::integer(self.get(SizingInput::Count), 1..=MAX_HOSTS as u32);
+                Ok(Hosts::Typed(errors.check(id::COUNT, count)?, model))
             }
             HostSource::Same if self.has_own_hosts() => Ok(Hosts::Same),
             HostSource::Same => Err("Entered VMs have no hosts yet. Select other hosts."),
@@ -739,28 +719,6 @@ impl SizingInputs {
         };
         errors.check(id::HOSTS, hosts.map_err(str::to_owned))
     }
-
-    /// Parses the numeric inputs that are filled in or required. A drive size requires a drive
-    /// count.
-    fn parse_numbers(&self, errors: &mut FormErrors) -> Vec<(NumericInput, u64)> {
-        let mut numbers = Vec::new();
-        for spec in SPECS.iter().filter(|spec| self.uses(spec.number)) {
-            let text = self.get(spec.input).trim();
-            // An input without a placeholder has no default.
-            let is_required = spec.placeholder.is_empty()
-                || spec.number == NumericInput::Drives
-                    && !self.get(SizingInput::DriveSize).trim().is_empty();
-            if is_required || !text.is_empty() {
-                let value = errors.check(&input_id(spec.input), spec.parse(text));
-                numbers.extend(value.map(|value| (spec.number, value)));
-            }
-        }
-        if !self.core_price().trim().is_empty() {
-            let price = errors.check(id::CORE_PRICE, CORE_PRICE.parse(self.core_price()));
-            numbers.extend(price.map(|price| (NumericInput::CorePrice, price)));
-        }
-        numbers
-    }
 }
 
 /// The distinct keys in a comma-separated list. An empty list gives one empty key.
@@ -774,16 +732,6 @@ fn read_platforms(keys: &str) -> Vec<String> {
     }
     platforms.resize(platforms.len().max(1), String::new());
     platforms
-}
-
-/// Parses an optional percentage within a range.
-fn parse_optional_percent(text: &str, min: u64, max: u64) -> Result<Option<Percent>, String> {
-    if text.trim().is_empty() {
-        return Ok(None);
-    }
-    let range = Percent::new(min)..=Percent::new(max);
-    let share = parse_percent(text).ok().filter(|share| range.contains(share));
-    share.map(Some).ok_or_else(|| format!("Enter a percentage from {min} to {max}."))
 }
 
 #[cfg(test)]
@@ -809,7 +757,7 @@ mod tests {
         let clusters_and_target = |query| {
             let (request, errors) = parse_query(query, &inventory).request(&inventory, 0);
             assert_eq!(request.is_none(), errors.get(id::SOURCE).is_some());
-            request.map(|request| (request.clusters.len(), request.failures))
+            request.map(|request| (request.clusters.len(), request.terms.tolerate))
         };
         // Each cluster's target equals its number, so the highest is 4. There is no cluster 3.
         assert_eq!(clusters_and_target(""), Some((3, Some(4))));
@@ -821,9 +769,9 @@ mod tests {
     #[test]
     fn inputs_round_trip_through_the_url_whatever_cluster_is_open() {
         let mut inputs = parse_query("count=4", &Inventory::default());
-        inputs.memory = "1,5 TiB & #é".to_owned();
+        inputs.set(SizingInput::Memory, "1,5 TiB & #é".to_owned());
         inputs.hosts = HostSource::Cluster(2);
-        inputs.growth = "10%".to_owned();
+        inputs.set(SizingInput::Growth, "10%".to_owned());
         inputs.set(SizingInput::Reduction, "1,5:1".to_owned());
         inputs.rows[1] = ["1,000", "a:b", "", "2"].map(str::to_owned);
         for cluster in [None, Some(Shared::new(example::plan()))] {
@@ -862,8 +810,12 @@ mod tests {
         let inventory =
             Inventory { cluster: Some(Shared::new(example::plan())), ..Inventory::default() };
         for (query, has_clock) in [("clock=3.2", true), ("clock=3.2&onto=same", false)] {
-            let numbers = parse_query(query, &inventory).request(&inventory, 0).0.unwrap().numbers;
-            assert_eq!(numbers.contains(&(super::NumericInput::Clock, 3200)), has_clock, "{query}");
+            let terms = parse_query(query, &inventory).request(&inventory, 0).0.unwrap().terms;
+            assert_eq!(
+                terms.given_hosts.clock.map(|clock| clock.mhz()),
+                has_clock.then_some(3200),
+                "{query}"
+            );
         }
     }
 
@@ -890,7 +842,7 @@ mod tests {
             ("failures=-1", id::FAILURES),
             ("storage=tape", id::STORAGE),
             ("growth=%", id::GROWTH),
-            ("years=99", id::YEARS),
+            ("years=1.5", id::YEARS),
             ("max=101", "sizing-max"),
             ("clock=2500", "sizing-clock"),
             ("drivesize=3.84", "sizing-drives"),

@@ -8,7 +8,7 @@
 use std::rc::Rc;
 
 use headroom_document::limits::DOCUMENT_TEXT_BYTES;
-use headroom_model::model::{Plan, PlatformId, SizingOption, VmGroup};
+use headroom_model::model::{Plan, PlatformId, SizingInput, SizingOption, VmGroup};
 
 use super::inventory::Inventory;
 use super::request::{SizingInputs, VmSource};
@@ -126,7 +126,7 @@ pub fn edit_shared(
 pub fn set_target(position: usize, key: String) -> Action {
     let edit = edit_shared(position, move |option, inventory| {
         let is_own = key != option.default_target(inventory);
-        option.failures = if is_own { key.clone() } else { String::new() };
+        option.set(SizingInput::Failures, if is_own { key.clone() } else { String::new() });
     });
     as_step(edit)
 }

@@ -52,9 +52,8 @@ pub(super) fn build(
     let largest = in_service.max_by_key(|host| host.memory).unwrap_or(&inputs.hosts[0]);
     let model = HostGroup::new("host", largest.memory, largest.cores);
     let completed = with_target_settings(inputs, request, key);
-    let details = options::details(request);
     let Template { mut plan, goal, notes: mut changes, .. } =
-        Template::for_given_hosts(workload, &completed, key, model, details)?;
+        Template::for_given_hosts(workload, &completed, key, model)?;
     plan.name.clone_from(&inputs.name);
     plan.datacenter = inputs.owners[0].datacenter.clone().filter(|_| inputs.owners.len() == 1);
     changes

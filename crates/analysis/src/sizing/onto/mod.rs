@@ -181,8 +181,7 @@ impl Fit {
 
 /// Puts the VMs of these plans onto given hosts.
 ///
-/// The request has no host model. One entry in its `host_details` sets the clock or the drives of
-/// all hosts.
+/// The request has no host model. Its `given_hosts` sets the clock, the drives or the GPUs of all hosts.
 ///
 /// ```
 /// use headroom::sizing::{Request, Target, size_onto};
@@ -275,7 +274,7 @@ fn onto_one_cluster(plans: &[Plan], target: Target, request: &Request) -> Result
     })
 }
 
-/// A plan with only these hosts, as a [`Target`]. It has no platform of its own.
+/// A plan with only these hosts, as a [`Target`]. It has no platform of its own, and omits the model's details.
 pub fn typed_hosts(count: u32, model: HostModel) -> Plan {
     let hosts = vec![Size { row: 0, count, memory: model.memory, cpus: model.cores, gpus: 0 }];
     let cluster = TypedCluster { platform: None, hosts, vms: Vec::new(), storage: None };

@@ -5,18 +5,18 @@ use headroom_model::edit::rooms::survive_one_room;
 use headroom_model::model::{HostGroup, Plan};
 
 use crate::sizing::errors::invalid;
-use crate::sizing::request::{HostDetails, Request, check_values};
+use crate::sizing::request::{Request, check_values};
 use crate::sizing::workload::demand_policy;
 
 pub(super) fn check(request: &Request) -> Result<(), Problem> {
-    if !request.hosts.is_empty() || request.host_details.len() > 1 {
+    if !request.hosts.is_empty() {
         return Err(invalid(
             "The request has both given hosts and host models.",
             "Remove the host models.",
         ));
     }
-    let has_prices =
-        details(request).price.or(request.core_price).is_some() || !request.core_prices.is_empty();
+    let has_prices = request.given_hosts.price.or(request.core_price).is_some()
+        || !request.core_prices.is_empty();
     if has_prices || request.min_hosts.or(request.license_years).is_some() {
         return Err(invalid(
             "Prices and a minimum number of hosts apply only to new hosts.",
@@ -26,11 +26,6 @@ pub(super) fn check(request: &Request) -> Result<(), Problem> {
     check_values(request)
 }
 
-/// The clock, the drives and the GPUs of all hosts.
-pub(super) fn details(request: &Request) -> HostDetails {
-    request.host_details.first().copied().unwrap_or_default()
-}
-
 pub(super) fn names_platform(request: &Request) -> bool {
     !request.platforms.is_empty() || !request.versions.is_empty()
 }
@@ -38,7 +33,7 @@ pub(super) fn names_platform(request: &Request) -> bool {
 /// Sets the values that the request specifies, apart from the storage type and its protection.
 pub(super) fn apply(plan: &mut Plan, request: &Request) {
     plan.sizing_options.clear();
-    let (details, demand) = (details(request), demand_policy(&plan.policy, request));
+    let (details, demand) = (request.given_hosts, demand_policy(&plan.policy, request));
     let has_drives = details.drives.is_some() && plan.storage_kind().is_on_hosts();
     if request.two_rooms {
         survive_one_room(plan);

@@ -48,7 +48,7 @@ fn keeps_storage(plan: &Plan, request: &Request) -> bool {
     let present = plan.storage_kind();
     let wants_drives = request.is_hyperconverged
         || request.protection.is_some()
-        || options::details(request).drives.is_some();
+        || request.given_hosts.drives.is_some();
     match request.storage {
         Some(kind) => kind == present || !kind.is_on_hosts() && !present.is_on_hosts(),
         None => present.is_on_hosts() || !wants_drives,

@@ -1,6 +1,6 @@
 //! Worked examples, with the counts of other sizers or of hand calculations.
 
-use headroom_analysis::sizing::{Constraint, HostDetails, Request};
+use headroom_analysis::sizing::{Constraint, Request};
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::model::PlatformId::*;
 use headroom_model::model::{Plan, PlatformId, Protection, StorageKind};
@@ -10,9 +10,8 @@ use super::{assert_passes, first_design, host_request, workload};
 
 /// Gives each host `drives` data drives of 3.84 TB.
 pub fn with_drives(mut request: Request, drives: u32) -> Request {
-    let mut details = HostDetails::default();
+    let details = &mut request.hosts[0].details;
     (details.drives, details.drive_size) = (Some(drives), Some(DiskSpace::from_gigabytes(3840)));
-    request.host_details = vec![details];
     request
 }
 
@@ -61,8 +60,7 @@ fn matches_the_presizion_sizer_under_its_assumptions() {
         [(Constraint::Memory, 2), (Constraint::CpuRatio, 3), (Constraint::CpuLoad, 5)]
     );
     assert_eq!((sized.hosts(), sized.bare_minimum), (5, Some(4)));
-    request.host_details.push(HostDetails::default());
-    request.host_details[0].clock = Some(Megahertz::new(3000));
+    request.hosts[0].details.clock = Some(Megahertz::new(3000));
     assert_eq!(first_design(&plan, &request).hosts(), 4);
 }
 

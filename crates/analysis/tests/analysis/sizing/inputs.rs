@@ -70,7 +70,7 @@ fn unprotected_vms_get_a_spare_host_and_a_dropped_target_is_stated() {
 fn an_option_without_its_price_is_not_ranked() {
     let mut request = with_drives(host_request(512, 32), 4);
     request.platforms = vec![XcpNg, Vsphere8, Proxmox];
-    request.host_details[0].price = Some(Money::new(1000));
+    request.hosts[0].details.price = Some(Money::new(1000));
     request.core_prices = vec![(Vsphere8, Money::new(100)), (Proxmox, Money::new(0))];
     let options = sizing(&workload(Vsphere8, &[(4, 2, 1)]), &request).options.into_iter();
     let costs: Vec<_> = options
@@ -111,7 +111,7 @@ fn an_impossible_request_names_the_limiting_input() {
         (|request| request.tolerate = Some(3), "fewer failures"),
         (|request| request.min_hosts = Some(17), "minimum number of hosts"),
         (
-            |request| request.host_details[0].drive_size = Some(DiskSpace::from_gigabytes(2)),
+            |request| request.hosts[0].details.drive_size = Some(DiskSpace::from_gigabytes(2)),
             "larger drives",
         ),
     ];

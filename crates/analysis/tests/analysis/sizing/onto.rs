@@ -130,7 +130,8 @@ fn the_recommended_hosts_pass() {
         quote.hosts.push(HostGroup { count: sized.hosts[0].count, ..host });
         quote.storage.raw = sized.storage.raw;
         (request.core_price, request.license_years) = (None, None);
-        request.host_details[0].price = None;
+        request.given_hosts = model.details;
+        request.given_hosts.price = None;
         let result = fit(&[plan], Target::Cluster(&quote), &request);
         assert!(
             status(result.plan()).recovers(),

@@ -42,7 +42,7 @@ pub(super) fn random_case(seed: u64, random: &mut Random) -> (Plan, Request) {
     }
     let mut request =
         with_drives(host_request(pick(random, &[384, 512, 1024]), pick(random, &[24, 48])), 4);
-    let details = &mut request.host_details[0];
+    let details = &mut request.hosts[0].details;
     details.drive_size = details.drive_size.filter(|_| random.chance(70));
     details.drives = details.drives.filter(|_| details.drive_size.is_some());
     (details.clock, details.price) =
@@ -63,7 +63,7 @@ pub(super) fn random_case(seed: u64, random: &mut Random) -> (Plan, Request) {
 /// Asserts that the saved plan contains every setting of the request.
 fn assert_keeps_inputs(saved: &Plan, request: &Request) {
     let (host, policy, storage, details) =
-        (&saved.hosts[0], &saved.policy, &saved.storage, request.host_details[0]);
+        (&saved.hosts[0], &saved.policy, &saved.storage, request.hosts[0].details);
     assert_eq!((host.memory, host.cores), (request.hosts[0].memory, request.hosts[0].cores));
     assert_eq!(
         (Some(host.clock), host.price, host.reserve),

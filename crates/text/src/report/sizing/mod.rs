@@ -165,7 +165,7 @@ pub fn status_label(design: &Design) -> String {
 
 /// The host's memory, cores, clock and GPUs, and its drives unless the storage is external.
 fn host_description(option: &SizingOption) -> String {
-    let details = option.details;
+    let details = option.host.details;
     let clock = details.clock.map_or(String::new(), |clock| format!(" at {clock}"));
     let is_external = option.design.as_ref().is_ok_and(|design| !design.storage.kind.is_on_hosts());
     let drives = details.drives.zip(details.drive_size).filter(|_| !is_external);
