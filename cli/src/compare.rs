@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use headroom_analysis::analysis::Analysis;
 use headroom_output::text::Outline;
 use headroom_solver::validate::check;
-use headroom_text::report::compare::compare_analyses;
+use headroom_text::report::compare::compare;
 
 use crate::answer::{Answer, ERROR_STATUS, Output, Refusal};
 use crate::assess::clusters::{self, Selection};
@@ -51,10 +51,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
             progress::stage("Assessing both plans");
             let titles = input::names([&arguments.before, &arguments.now]);
             let plans = [(titles[0].as_str(), &before.plan), (titles[1].as_str(), &after.plan)];
-            outline.text(
-                0,
-                &compare_analyses(plans.map(|(title, plan)| (title, Analysis::for_plan(plan)))),
-            );
+            outline.text(0, &compare(plans.map(|(title, plan)| (title, Analysis::for_plan(plan)))));
             outline.mention_details();
             let has_errors = plans.iter().any(|(_, plan)| check(plan).cluster.is_none());
             if has_errors { ERROR_STATUS } else { 0 }

@@ -97,7 +97,7 @@ fn inconsistencies(name: &str, plan: &Plan, kinds: &[(&str, &str)]) -> Vec<Strin
     let options = Options::default();
     let analysis = Analysis::new(plan, EFFORT);
     let cli_text = text::from_analysis(&analysis, &options, true);
-    let comparison = compare([("One", plan), ("Other", plan)], EFFORT);
+    let comparison = compare(["One", "Other"].map(|title| (title, Analysis::new(plan, EFFORT))));
     let mut violations = Vec::new();
     let comparison_text = format!("{:?}", comparison.blocks).replace("\\n", "\n");
     let files = kinds.iter().filter_map(|(kind, _)| {
@@ -320,7 +320,7 @@ fn false_promises(plan: &Plan) -> Vec<String> {
         assessment.fail_unit_in(&assessment.placement, unit, EFFORT).stops()
     };
     let fatal_units = cluster.failure_units.iter().filter(is_fatal).count();
-    let restart_rows = restarts::table(assessment, &assessment.placement, EFFORT);
+    let restart_rows = restarts::table(Analysis::new(plan, EFFORT).overview().unwrap());
     let stopped_rows = restart_rows.iter().filter(|row| row.what.ends_with("the cluster stops"));
     check(
         (stopped_rows.count() > 0) == (fatal_units > 0 && !cluster.units.is_empty()),

@@ -1,5 +1,5 @@
 //! Checks the layering inside each crate: modules use only lower ones, and no files form a cycle.
-//! The manifests must keep the order of the crates.
+//! The manifests must keep the order of the crates, and `text` and `output` import no search.
 //!
 //! The dependency graph comes from a text scan of `use` declarations and qualified paths. Cycles
 //! are its strongly connected components, found by mutual reachability.
@@ -134,6 +134,42 @@ const CRATES: [(&str, &[&str]); 10] = [
         "output",
         &["model", "solver", "migration", "assess", "analysis", "text", "document", "import"],
     ),
+];
+
+/// Searches that take no step budget, so that their source does not mark them as searches.
+const SEARCHES_WITHOUT_BUDGET: [&str; 7] = [
+    "even_spread",
+    "first_refuted",
+    "plan_moves",
+    "proof::derivation",
+    "proof::refutation",
+    "audit::placement",
+    "packing::budget",
+];
+
+/// The entry points of `analysis`, and the budget that they take.
+const ENTRY_POINTS: [&str; 9] = [
+    "Analysis::new",
+    "Analysis::owning",
+    "Analysis::for_plan",
+    "sizing::size",
+    "sizing::size_onto",
+    "what_if::what_if",
+    "check_fix",
+    "check_proposal",
+    "Effort",
+];
+
+/// The modules of `output` that get a plan or a request, and pass it to one of [`ENTRY_POINTS`].
+const REQUEST_READERS: [&str; 8] = [
+    "export",
+    "export::change",
+    "import",
+    "report",
+    "report::fleet",
+    "report::options",
+    "sizing",
+    "sizing::onto",
 ];
 
 /// The path of a module below the crate: `["format", "link"]`.
@@ -402,6 +438,100 @@ fn no_front_end_reads_the_trial_plan_of_a_fix() {
     texts.retain(|(_, text)| copies.iter().any(|copy| production_code(text).contains(copy)));
     let paths = Vec::from_iter(sources.into_iter().chain(texts).map(|(path, _)| path));
     expect_none("Use Action::stored_plan instead of Action::plan", &paths);
+}
+
+/// The paths into other crates of the workspace that a source file uses or re-exports.
+fn foreign_paths(text: &str) -> BTreeSet<String> {
+    let file = scan_imports(&[], text);
+    let paths = Vec::from_iter(file.used.into_iter().chain(file.reexports.into_values()));
+    let is_foreign =
+        |path: &&Module| path.first().is_some_and(|name| name.starts_with("headroom_"));
+    let mut found = BTreeSet::new();
+    for import in paths.iter().filter(is_foreign) {
+        found.insert(import.join("::"));
+        // After `use a::b`, the path `b::c` stands for `a::b::c`.
+        let below = paths.iter().filter(|path| path.first() == import.last());
+        found.extend(below.map(|path| [import, &path[1..]].concat().join("::")));
+    }
+    found
+}
+
+/// The public functions and constants of the deciding crates that take, choose or spend a step budget.
+fn budgeted_searches() -> BTreeSet<String> {
+    let mut names = BTreeSet::new();
+    let sources = ["crates/solver/src", "crates/assess/src", "crates/analysis/src"];
+    for (_, text) in files(&sources, &[".rs"]) {
+        for (start, end) in [("\npub fn ", "\n}"), ("\npub const ", ";")] {
+            for item in text.split(start).skip(1).filter_map(|rest| rest.split(end).next()) {
+                let code = production_code(item);
+                if ["Effort", "_EFFORT", "budget::"].iter().any(|word| code.contains(word)) {
+                    names.extend(item.split(['(', '<', ':']).next().map(str::to_owned));
+                }
+            }
+        }
+    }
+    names
+}
+
+/// The searches that a source file imports. A request reader may import the entry points.
+fn imported_searches(text: &str, searches: &BTreeSet<String>, is_reader: bool) -> Vec<String> {
+    let paths = foreign_paths(text);
+    let ends_with =
+        |path: &str, name: &str| path.strip_suffix(name).is_some_and(|rest| rest.ends_with("::"));
+    let is_search = |path: &&String| {
+        if ENTRY_POINTS.iter().any(|name| ends_with(path, name)) {
+            return !is_reader;
+        }
+        let Some((parent, name)) = path.rsplit_once("::") else {
+            return false;
+        };
+        let crates = ["headroom_solver", "headroom_assess", "headroom_analysis"];
+        // A method or a module can have the name of a search.
+        let is_budgeted = searches.contains(name)
+            && crates.iter().any(|name| parent.starts_with(name))
+            && !parent.contains(char::is_uppercase)
+            && !paths.iter().any(|other| other.starts_with(&format!("{path}::")));
+        is_budgeted || SEARCHES_WITHOUT_BUDGET.iter().any(|name| ends_with(path, name))
+    };
+    let mut found = Vec::from_iter(paths.iter().filter(is_search).cloned());
+    // Methods that search take an effort, which an analysis would give without any import.
+    found
+        .extend(production_code(text).contains(".effort()").then(|| "Analysis::effort".to_owned()));
+    found
+}
+
+/// `analysis` decides, `text` words, and `output` lays out.
+#[test]
+fn text_and_output_start_no_search() {
+    let searches = budgeted_searches();
+    let mut violations = Vec::new();
+    for (path, text) in files(&["crates/text/src", "crates/output/src"], &[".rs"]) {
+        let name = path.trim_start_matches("crates/output/src/").trim_end_matches(".rs");
+        let is_reader =
+            REQUEST_READERS.contains(&&*name.trim_end_matches("/mod").replace('/', "::"));
+        let found = imported_searches(&text, &searches, is_reader);
+        violations.extend(found.iter().map(|search| format!("{path}: {search}")));
+    }
+    expect_none("Move the search to analysis, and ask an Analysis for its result", &violations);
+}
+
+#[test]
+fn searches_are_found_however_they_are_imported() {
+    let searches = budgeted_searches();
+    let count = |text: &str, is_reader: bool| imported_searches(text, &searches, is_reader).len();
+    for search in [
+        "use headroom_assess::assess::{Assessment, assess};",
+        "use headroom_solver::survival::{self, Verdict}; survival::failing_set(a, b, c)",
+        "pub use headroom_analysis::analysis::chosen_failure::TABLE_EFFORT;",
+        "use headroom_analysis::advice::transition::plan_moves as order;",
+        "headroom_analysis::proof::derivation(a, b)",
+        "failures.evaluator(analysis.effort())",
+    ] {
+        assert_eq!([count(search, false), count(search, true)], [1, 1], "{search}");
+    }
+    let entry_point = "use headroom_analysis::analysis::Analysis; Analysis::for_plan(plan)";
+    assert_eq!([count(entry_point, false), count(entry_point, true)], [1, 0]);
+    assert_eq!(count("use headroom_analysis::analysis::Analysis; analysis.year()", false), 0);
 }
 
 #[test]

@@ -11,7 +11,6 @@ use headroom_analysis::advice::moves::MoveMethod;
 use headroom_analysis::what_if::{Change, Steps, WhatIf};
 use headroom_model::base::problem::{Place, Problem};
 use headroom_text::report::what_if::headline;
-use headroom_text::report::what_if::headlines::answer_key;
 
 use super::report::{Number, Summary};
 use headroom_document::document;
@@ -137,7 +136,7 @@ pub fn serializable(result: &WhatIf) -> WhatIfResult<impl Serialize> {
         remedy: result.remedy().map(|fix| ClusterChange::list(&fix.changes())),
         version: 1,
         possible: result.is_possible(),
-        answer: answer_key(result),
+        answer: result.decision().answer.key(),
         headline: headline(result),
         before: Summary::with_tolerance(result.original(), &result.before, &before),
         after: Summary::with_tolerance(&result.plan, &result.after, &after),

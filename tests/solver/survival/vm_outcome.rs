@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use headroom_analysis::analysis::Analysis;
 use headroom_analysis::outage::timelines;
 use headroom_model::model::{
     AfterFailure, FailureUnit, Plan, Power, Priority, QuorumRule, Shed, VmMemory, Witness,
@@ -124,7 +125,7 @@ fn host_failure_does_not_imply_site_failure() {
     wording::check(&failure_text(&solved, 0), &["h0", "h1"]);
     let json = restart_plans(&plan);
     assert_eq!((&json[0]["verdict"], &json[0]["votes"]), (&"survives".into(), &"kept".into()));
-    let rows = restarts::table(&solved, &solved.placement, EFFORT);
+    let rows = restarts::table(Analysis::new(&plan, EFFORT).overview().unwrap());
     let events: Vec<(&str, &str)> = rows.iter().map(|row| (&*row.lost, row.what)).collect();
     let stops = "is down: the cluster stops";
     let (site_a, site_b) = ("A (h0)", "B (h1)");
@@ -179,7 +180,7 @@ fn all_outputs_report_same_restarts() {
         let json = json(&plan);
         let plans = json["failoverCapacity"]["restartPlans"].as_array().unwrap();
         let outages = json["outages"]["losses"].as_array().unwrap();
-        let rows = restarts::table(&solved, solved.assumed_placement(), EFFORT);
+        let rows = restarts::table(Analysis::new(&plan, EFFORT).overview().unwrap());
         let placement_rows = placement::table(&solved, solved.assumed_placement(), EFFORT);
         let timelines = headroom_analysis::outage::timelines(&plan, &solved, EFFORT);
         for ((restart_plan, outage), timeline) in plans.iter().zip(outages).zip(&timelines) {

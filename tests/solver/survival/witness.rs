@@ -1,6 +1,7 @@
 //! A file share witness on one of the hosts, common in small clusters, fails with that host in
 //! every result.
 
+use headroom_analysis::analysis::Analysis;
 use headroom_analysis::outage::storm::NeverStarts;
 use headroom_analysis::outage::timelines;
 use headroom_assess::migration::schedule::plan_rolling_update;
@@ -73,7 +74,7 @@ fn survivor_restarts_nothing_without_quorum() {
     for times in &result.migration {
         assert_eq!(times.unplanned, Err(StaysDown::ClusterMayStop));
     }
-    let rows = restarts::table(&result, &result.placement, Effort::INTERACTIVE);
+    let rows = restarts::table(Analysis::for_plan(&plan).overview().unwrap());
     let events: Vec<(&str, &str)> = rows.iter().map(|row| (&row.vm[..], row.what)).collect();
     // The failure of h1 costs two votes, so the other host and its VM stop too.
     let stops = "is down: the cluster stops";

@@ -2,6 +2,7 @@
 
 use headroom_analysis::advice::RecommendedActions;
 use headroom_analysis::advice::fixes::{Action, Cost, PlanEvaluation};
+use headroom_analysis::advice::transition::Transition;
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::checks::SummaryStatus;
@@ -111,7 +112,7 @@ impl FixOption {
         };
         let text = FixText::new(action);
         FixOption {
-            change: ChangeSummary::between(plan, proposed.as_ref().unwrap_or(plan))
+            change: ChangeSummary::new(Transition::new(plan, proposed.as_ref().unwrap_or(plan)))
                 .titled(text.title.clone()),
             cost: cost.to_owned(),
             is_free: action.is_free(),

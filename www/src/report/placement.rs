@@ -8,6 +8,7 @@
 use super::board::{Board, Layout};
 use headroom_analysis::advice::moves::time_ranges;
 use headroom_analysis::advice::recommendation::{Advised, Route};
+use headroom_analysis::advice::transition::Transition;
 use headroom_analysis::analysis::chosen_failure::TABLE_EFFORT;
 use headroom_analysis::analysis::{Analysis, PlacementGoal, Unchanged};
 use headroom_assess::assess::Basis;
@@ -98,7 +99,7 @@ impl Recommendation {
             freedom: analysis.overview().and_then(freedom_sentences),
             moved_plan: change.map(|change| Shared::new(change.plan().clone())),
             change: change
-                .map(|change| ChangeSummary::between(analysis.plan(), change.plan()))
+                .map(|change| ChangeSummary::new(Transition::new(analysis.plan(), change.plan())))
                 .unwrap_or_default(),
             needs_other_fix: after.concerns().next().is_some(),
         })
@@ -241,7 +242,7 @@ mod tests {
         let (current, mut proposed) = (fragmented(), fragmented());
         proposed.vms[0].current_hosts = vec!["b".to_owned()];
         proposed.vms[1].current_hosts = vec!["c".to_owned()];
-        let lines = super::ChangeSummary::between(&current, &proposed).lines;
+        let lines = super::ChangeSummary::new(super::Transition::new(&current, &proposed)).lines;
         let lines: Vec<_> = lines.iter().map(|line| (&*line.subject, &*line.detail)).collect();
         assert_eq!(lines, [("one", "b → c"), ("large", "a → b")]);
     }

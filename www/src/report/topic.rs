@@ -1,9 +1,10 @@
 //! Topics that only the web app has, in addition to those of [`headroom_text::report::advice`].
 
 use headroom_analysis::analysis::Analysis;
+use headroom_analysis::analysis::pairs::MAX_HOSTS;
 use headroom_text::report::blocks::{Block, TextSection};
 use headroom_text::report::operations::compare_methods;
-use headroom_text::report::pairs::{MAX_HOSTS, Matrix};
+use headroom_text::report::pairs::Matrix;
 
 /// Returns `None` if the topic is unknown or the plan has errors.
 pub fn describe_web_topic(analysis: &Analysis, topic: &str) -> Option<TextSection> {
@@ -22,6 +23,6 @@ pub fn describe_web_topic(analysis: &Analysis, topic: &str) -> Option<TextSectio
         ));
     }
 
-    let matrix = Matrix::new(analysis.overview()?.capacity_levels(), &|_| true);
+    let matrix = Matrix::new(analysis.overview()?);
     Some(TextSection { headline: String::new(), blocks: vec![Block::Picture(matrix.drawing())] })
 }

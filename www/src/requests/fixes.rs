@@ -1,5 +1,6 @@
 //! Worker requests for fixes, the preview of a proposed plan, and its scripts.
 
+use headroom_analysis::advice::transition::Transition;
 use headroom_analysis::analysis::Analysis;
 use headroom_model::model::Plan;
 use headroom_output::export::{moves_between, placement_between, preferences_between};
@@ -84,7 +85,7 @@ impl WorkerRequest for AssessProposal {
                 .filter(|name| self.0.host_index(name).is_none())
                 .map(|name| plan.host_label(&name).to_owned())
                 .collect(),
-            change: ChangeSummary::between(&self.0, plan),
+            change: ChangeSummary::new(Transition::new(&self.0, plan)),
             vms: Shared::new(changed_vms_table(&self.0, plan)),
             headroom: [&current, analysis].map(|analysis| {
                 verified_headroom(analysis.overview().and_then(|overview| overview.headroom()))
@@ -248,7 +249,7 @@ mod tests {
         let script = run_sync(request.clone(), &plan).expect("a script");
         // VMs that the change adds need the same script.
         plan.vms.clear();
-        assert!(ChangeSummary::between(&plan, &request.proposed).has_preferences);
+        assert!(ChangeSummary::new(Transition::new(&plan, &request.proposed)).has_preferences);
         assert_eq!(run_sync(request, &plan).expect("a script").text, script.text);
         let steps: Vec<&str> =
             script.text.lines().filter(|line| line.trim_start().starts_with("prefer ")).collect();

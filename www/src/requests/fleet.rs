@@ -4,6 +4,7 @@
 //! [`ImportEarlierExport`]). Each plan is then a separate request ([`RateCluster`],
 //! [`FindNextStep`], [`DescribeCluster`]), so that workers run in parallel.
 
+use headroom_analysis::advice::transition::plan_moves;
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::capacity::cores::CPU_LOAD_TARGET;
 use headroom_assess::assess::checks::cpu::load_and_capacity;
@@ -14,13 +15,13 @@ use headroom_import::{
 use headroom_model::base::problem::Problem;
 use headroom_model::model::{FailureUnit, Plan};
 use headroom_model::update::Stated;
-use headroom_output::export::ordered_moves;
 use headroom_output::report::fleet::row;
 use headroom_text::report::FailureModel;
 use headroom_text::report::advice::{ChoiceText, meanwhile_titles, step_titles};
 use headroom_text::report::blocks::Table;
 use headroom_text::report::brief::Headline;
 use headroom_text::report::brief::{AdviceName, PlacementBrief};
+use headroom_text::report::change::ordered_moves;
 use headroom_text::report::fleet::{Fleet, FleetCluster};
 use headroom_text::report::fleet_line::FleetLine;
 use headroom_text::report::shopping::{Item, fix_items};
@@ -341,7 +342,7 @@ impl WorkerRequest for FindNextStep {
 }
 
 fn move_table(current: &Plan, proposed: &Plan) -> Option<Table> {
-    let steps = ordered_moves(current, proposed)?;
+    let steps = ordered_moves(plan_moves(current, proposed)?)?;
     let rows = steps.into_iter().map(|row| vec![row.step, row.vm, row.from, row.to, row.downtime]);
     let caption = format!("Moves in {}, in order", current.name);
     Some(Table::new(caption, ["Step", "VM", "From", "To", "Downtime"], rows))

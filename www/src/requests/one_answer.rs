@@ -124,7 +124,9 @@ impl Routes<'_> {
             self.overview_json()["placement"]["moves"]
         );
         let earlier = Plan { vms: self.plan.vms[..1].to_vec(), ..self.plan.clone() };
-        let compared = compare([("Before", &earlier), ("After", self.plan)], Effort::THOROUGH);
+        let plans = [("Before", &earlier), ("After", self.plan)];
+        let compared =
+            compare(plans.map(|(title, plan)| (title, Analysis::new(plan, Effort::THOROUGH))));
         let texts = [
             text::section_lines(compared).join("\n"),
             text::from_analysis(&self.analysis, &options, true),

@@ -272,6 +272,7 @@ mod tests {
 
     use super::*;
     use crate::requests::run_sync;
+    use headroom_analysis::advice::transition::Transition;
     use headroom_text::report::change::ChangeSummary;
     use test_support::proposal::{cluster, enlarged};
 
@@ -350,7 +351,7 @@ mod tests {
         };
         assert_ne!(status(&plans[0]), status(&plans[1]));
         assert_eq!([&current, &proposed].map(status), plans.each_ref().map(status));
-        let change = ChangeSummary::between(&current, &proposed);
+        let change = ChangeSummary::new(Transition::new(&current, &proposed));
         assert_eq!(change.title, "Add one 2 TiB host, move 2 VMs");
         let debug_text = format!("{current:?} {proposed:?}");
         for name in ["Secret", "pve", "app1", "db1"] {

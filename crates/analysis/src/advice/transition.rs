@@ -21,6 +21,28 @@ pub fn check_proposal(current: &Plan, proposed: &Plan) -> Option<Checked> {
     Some(checked.with_route(plan_moves(current, proposed)))
 }
 
+/// A plan, and a proposed one.
+#[derive(Debug, Clone, Copy)]
+pub struct Transition<'a> {
+    /// The plan before the change.
+    pub current: &'a Plan,
+    /// The plan after it.
+    pub proposed: &'a Plan,
+}
+
+impl<'a> Transition<'a> {
+    /// The change from `current` to `proposed`.
+    pub fn new(current: &'a Plan, proposed: &'a Plan) -> Transition<'a> {
+        Transition { current, proposed }
+    }
+
+    /// Orders the moves, with the host labels of the proposed plan. Each call searches again.
+    pub fn route(self) -> Option<Route> {
+        let labeled = Plan { host_labels: self.proposed.host_labels, ..self.current.clone() };
+        plan_moves(&labeled, self.proposed)
+    }
+}
+
 /// Orders the moves from `current` to `proposed`.
 pub fn plan_moves(current: &Plan, proposed: &Plan) -> Option<Route> {
     route(before_moves(current, proposed), proposed)

@@ -1,12 +1,42 @@
-//! Evaluates a failure that the user has chosen, with an effort that suits interactive use.
+//! Evaluates failures one by one: each single failure, or one that the user has chosen.
+
+use std::cmp::Reverse;
 
 use headroom_assess::assess::{FailureResult, Failures};
+use headroom_model::base::sorting::sort_by_key;
 use headroom_model::settings::Effort;
-use headroom_solver::cluster::HostIndex;
+use headroom_solver::cluster::{FailureUnit, HostIndex};
 use headroom_solver::survival::Verdict;
+
+use super::overview::Overview;
 
 /// The effort for each failure in a table of many.
 pub const TABLE_EFFORT: Effort = Effort::INTERACTIVE;
+
+impl<'a> Overview<'a> {
+    /// The failure of each host in service, and of each fault domain if those fail. It starts from
+    /// the current placement, as far as that is known. Each call searches again.
+    pub fn single_failures(self) -> impl Iterator<Item = (FailureUnit, FailureResult)> + 'a {
+        let assessment = self.assessment();
+        let evaluate =
+            assessment.failures_of(assessment.assumed_placement()).evaluator(TABLE_EFFORT);
+        assessment.cluster.single_failures().map(move |failed| {
+            let result = evaluate(&failed);
+            (failed, result)
+        })
+    }
+
+    /// The results of the single failures with the effort of the analysis, the worst first. Each
+    /// call searches again.
+    pub fn ranked_failures(self) -> Vec<FailureResult> {
+        let assessment = self.assessment();
+        let evaluate = assessment.failures().evaluator(self.analysis().effort());
+        let failures = assessment.cluster.single_failures();
+        let mut results = Vec::from_iter(failures.map(|failed| evaluate(&failed)).enumerate());
+        sort_by_key(&mut results, |(position, result)| (Reverse(result.rank), *position));
+        results.into_iter().map(|(_, result)| result).collect()
+    }
+}
 
 /// Evaluates the failure of `hosts`, and retries with a larger budget if the first search is
 /// undecided.

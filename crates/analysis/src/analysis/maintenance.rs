@@ -3,12 +3,13 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use headroom_assess::assess::Assessment;
+use headroom_assess::assess::{Assessment, Basis};
 use headroom_assess::migration::schedule::time_ranges::{self, ScheduleRanges};
 use headroom_assess::migration::schedule::{
     HostSchedule, RollingUpdate, ServiceOutage, drain_each_with, explain_waves, service_outages,
     survives_one_more,
 };
+use headroom_assess::scheduler::even_spread;
 use headroom_model::model::{FailureUnit, Plan};
 use headroom_model::settings::ranges::UncertainInput;
 use headroom_model::settings::{EffectivePolicy, Effort};
@@ -18,6 +19,7 @@ use super::Analysis;
 use super::waves::{self, WindowFit};
 use crate::advice::drains;
 use crate::advice::moves::Moves;
+use crate::capacity::cpu_shortage::CpuShortage;
 
 /// The time ranges of a maintenance schedule, and the drain of each host.
 pub struct Maintenance {
@@ -29,10 +31,13 @@ pub struct Maintenance {
     pub drains: Vec<HostSchedule>,
     /// The time ranges of those drains.
     pub drain_ranges: Vec<ScheduleRanges>,
-    /// The result of [`other_failure_tolerance`].
+    /// A second kind of failure, such as a site, and whether each wave is proved to survive it.
     pub other_failure: Option<(FailureUnit, Vec<bool>)>,
     /// The services that the schedule stops.
     pub service_outages: Vec<ServiceOutage>,
+    /// The hosts of the first wave that leaves less CPU than the load needs, and that shortage. A
+    /// what-if advises against their drain.
+    pub cpu_overload: Option<(Vec<HostIndex>, CpuShortage)>,
     /// Whether the schedule fits the plan's maintenance window. `None` if the plan has no window.
     pub window: Option<WindowFit>,
     /// A faster schedule with several hosts in a wave, which also meets the target throughout.
@@ -76,8 +81,12 @@ impl Maintenance {
             }
         }
         let ranges = time_ranges::update(plan, cluster, placement, update);
+        let cpu_overload = update.waves.iter().find_map(|wave| {
+            Some((wave.hosts.clone(), CpuShortage::without(plan, cluster, &wave.hosts)?))
+        });
         Maintenance {
-            window: WindowFit::new(plan, update, &ranges.total),
+            window: WindowFit::new(plan, update, &ranges.total, cpu_overload.is_none()),
+            cpu_overload,
             parallel: drains::parallel(plan, assessment, update, effort),
             preparation: waves::preparation(analysis, update),
             ranges,
@@ -87,6 +96,17 @@ impl Maintenance {
             other_failure,
             service_outages: service_outages(plan, cluster, placement, &update.schedule),
         }
+    }
+}
+
+impl Analysis<'_> {
+    /// Whether the schedule of a plan without hosts for its VMs starts from another placement than
+    /// the even spread.
+    pub fn starts_from_proposed_placement(&self) -> bool {
+        self.assessment().is_some_and(|assessment| {
+            assessment.basis == Basis::Planned
+                && even_spread(&assessment.cluster).as_ref() != Some(&assessment.placement)
+        })
     }
 }
 
@@ -124,7 +144,7 @@ impl FullestDrain {
 /// Checks a second kind of failure during each wave: a host if the plan tolerates larger units, and
 /// otherwise a site or fault domain. Returns that unit and whether each wave is proved to survive it,
 /// or `None` unless the hosts are in several of those.
-pub fn other_failure_tolerance(
+fn other_failure_tolerance(
     plan: &Plan,
     placement: &Placement,
     update: &RollingUpdate,

@@ -13,16 +13,19 @@ pub mod chosen_failure;
 mod maintenance;
 pub mod migration_answer;
 pub mod overview;
+pub mod pairs;
 mod placement_change;
+pub mod platforms;
 pub mod reuse;
 mod second_plan;
 mod waves;
+mod witness;
 
 use std::borrow::Cow;
 use std::sync::{Mutex, OnceLock};
 
 pub use advice_topics::AdviceTopics;
-pub use maintenance::{FullestDrain, Maintenance, other_failure_tolerance};
+pub use maintenance::{FullestDrain, Maintenance};
 pub use placement_change::{PlacementGoal, Unchanged};
 pub use waves::WindowFit;
 

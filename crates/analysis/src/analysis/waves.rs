@@ -19,16 +19,25 @@ use crate::advice::moves::{MoveMethod, Moves};
 pub struct WindowFit {
     /// The length of the window.
     pub length: Duration,
-    /// Whether the likely duration fits.
+    /// Whether the likely duration fits, and no wave overloads the CPUs.
     pub fits: bool,
-    /// Whether the upper end of its range fits too.
+    /// The same for the upper end of the duration's range.
     pub fits_range: bool,
+    /// Whether the likely duration fits, whatever the CPU load.
+    pub time_fits: bool,
+    /// The same for the upper end of its range.
+    pub time_fits_range: bool,
     /// The number of windows that the waves need. `None` if one wave is longer than the window.
     pub windows: Option<u32>,
 }
 
 impl WindowFit {
-    pub(super) fn new(plan: &Plan, update: &RollingUpdate, total: &Range) -> Option<WindowFit> {
+    pub(super) fn new(
+        plan: &Plan,
+        update: &RollingUpdate,
+        total: &Range,
+        has_cpu: bool,
+    ) -> Option<WindowFit> {
         let length = Duration::from_secs(u64::from(plan.operations.window_minutes?) * 60);
         let waves = update.schedule.lanes.chunk_by(|lane, next| lane.wave == next.wave);
         let wave_boundaries: Vec<Duration> =
@@ -44,10 +53,14 @@ impl WindowFit {
                 }
             },
         );
+        let time_fits = update.schedule.total <= length;
+        let time_fits_range = total.high.is_some_and(|high| high <= length);
         Some(WindowFit {
             length,
-            fits: update.schedule.total <= length,
-            fits_range: total.high.is_some_and(|high| high <= length),
+            fits: time_fits && has_cpu,
+            fits_range: time_fits_range && has_cpu,
+            time_fits,
+            time_fits_range,
             windows: packed.map(|(windows, _)| windows),
         })
     }

@@ -9,6 +9,7 @@
 //! *exact plan* has only the requested changes, while a *proposal* adds the placement and moves
 //! that they need. *Baseline* refers to the cluster without any further failure.
 
+pub mod decision;
 pub mod doubts;
 mod drain;
 mod hold;

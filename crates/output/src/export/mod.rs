@@ -22,14 +22,12 @@ pub use change::{
 };
 pub use csv::{csv, csv_row, placement_csv, restarts_csv};
 pub use fleet::{fleet_csv, fleet_markdown};
-pub use headroom_text::report::change::ordered_moves;
 pub use markdown::markdown;
 
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::PlacementGoal;
-use headroom_analysis::analysis::chosen_failure::TABLE_EFFORT;
 use headroom_analysis::analysis::overview::Overview;
-use headroom_analysis::proof::{self, Formula};
+use headroom_analysis::analysis::pairs::MAX_HOSTS;
 use headroom_assess::migration::timeout;
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
@@ -143,27 +141,13 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
         return Some(file("-report.md", "text/markdown;charset=utf-8", text));
     }
     let overview = analysis.overview()?;
-    let assessment = overview.assessment();
     const CSV: &str = "text/csv;charset=utf-8";
     const TEXT: &str = "text/plain;charset=utf-8";
     Some(match kind {
         "placement" => file("-placement.csv", CSV, placement::proposed(analysis)?),
-        "restarts" => {
-            // Uses the current placement, as far as it is known.
-            let rows = restarts::table(assessment, assessment.assumed_placement(), TABLE_EFFORT);
-            file("-restarts.csv", CSV, restarts_csv(&rows))
-        }
-        "formula" | "proof" => {
-            let refutation = proof::refutation(overview.capacity_evidence())?;
-            let merged = assessment.cluster.with_merged_affinity();
-            let formula = Formula::new(&merged, &refutation.failed);
-            // A formula is only useful with a proof that can be checked.
-            let proof = proof::derivation(&formula, &refutation.reason)?;
-            match kind {
-                "formula" => file("-no.opb", TEXT, formula.text()),
-                _ => file("-no.pbp", TEXT, proof),
-            }
-        }
+        "restarts" => file("-restarts.csv", CSV, restarts_csv(&restarts::table(overview))),
+        "formula" => file("-no.opb", TEXT, overview.proof()?.formula),
+        "proof" => file("-no.pbp", TEXT, overview.proof()?.derivation),
         "schedule" => file("-schedule.csv", CSV, update_schedule_csv(analysis)?),
         "moves" | "fewest-moves" => {
             let goal =
@@ -218,32 +202,22 @@ pub fn explain_missing(analysis: &Analysis, kind: &str) -> String {
     let Some(overview) = analysis.overview() else {
         return "The plan has errors. Assess it to list them.".to_owned();
     };
-    let by_capacity = match kind {
-        "formula" | "proof" => overview.capacity_evidence(),
-        _ => overview.assessment().capacity_only(),
-    };
-    let explanation =
-        match (kind, proof::refutation(by_capacity).map(|explanation| explanation.reason)) {
-            ("formula" | "proof", None) => {
-                "No number of failures was proved infeasible, so there is nothing to prove."
-            }
-            (
-                "formula" | "proof",
-                Some(
-                    Reason::NoPlacement { .. }
-                    | Reason::Exhausted { .. }
-                    | Reason::NoRestart { .. },
-                ),
+    let explanation = match kind {
+        "formula" | "proof" => match overview.refutation().map(|refutation| refutation.reason) {
+            None => "No number of failures was proved infeasible, so there is nothing to prove.",
+            Some(
+                Reason::NoPlacement { .. } | Reason::Exhausted { .. } | Reason::NoRestart { .. },
             ) => {
                 "The result came from trying every placement, which leaves no proof for a checker."
             }
-            ("formula" | "proof", Some(_)) => "The proof would be too long to check.",
-            ("placement" | "moves" | "fewest-moves", _) => {
-                "No placement was found that survives the target failures."
-            }
-            ("outage", _) => "No VM restarts after the worst failure.",
-            _ => "The plan has no results of this kind.",
-        };
+            Some(_) => "The proof would be too long to check.",
+        },
+        "placement" | "moves" | "fewest-moves" => {
+            "No placement was found that survives the target failures."
+        }
+        "outage" => "No VM restarts after the worst failure.",
+        _ => "The plan has no results of this kind.",
+    };
     format!("The “{kind}” export is not available. {explanation}")
 }
 
@@ -272,11 +246,7 @@ fn standalone_chart(kind: &str, overview: Overview) -> Option<Drawing> {
             Some(hosts(plan, policy, assessment, assessment.assumed_placement(), None).drawing)
         }
 
-        "pairs" => {
-            let is_small = plan.host_count() <= pairs::MAX_HOSTS;
-            let by_capacity = overview.capacity_levels();
-            is_small.then(|| pairs::Matrix::new(by_capacity, &|_| true).drawing())
-        }
+        "pairs" => (plan.host_count() <= MAX_HOSTS).then(|| pairs::Matrix::new(overview).drawing()),
         "times" => migration::downtime_chart(plan, &assessment.migration),
         _ => {
             let workload = migration::typical_workload(plan);

@@ -9,8 +9,8 @@ use headroom_migration::Environment;
 use headroom_model::base::words::list;
 use headroom_model::model::{Plan, VmGroup};
 use headroom_model::units::duration;
-use headroom_solver::audit::{self, Violation};
-use headroom_solver::cluster::{Cluster, Placement};
+use headroom_solver::audit::Violation;
+use headroom_solver::cluster::Cluster;
 use headroom_text::report;
 use headroom_text::report::passages::{manual_restart, preparation_steps};
 use headroom_text::report::proposal::{ProposalText, UNKNOWN_HOSTS, rejection, status_lines};
@@ -113,18 +113,6 @@ fn pacemaker_prerequisite(change: &Checked, cluster: &Cluster, moves: &[Move]) -
     (!vms.is_empty()).then(|| Task::Manual(format!("Pacemaker would move {names} again. Remove the location constraints that prefer another node, or raise resource-stickiness above their scores.")))
 }
 
-/// What is wrong with the placement after all moves, if some of them have no order.
-fn final_violations(Route { assessment, moves, .. }: &Route) -> Vec<Violation> {
-    if moves.stuck.is_empty() {
-        return Vec::new();
-    }
-    let mut placement = Placement::given(&assessment.cluster);
-    for step in moves.steps.iter().chain(&moves.stuck) {
-        placement.0[step.unit] = Some(step.to);
-    }
-    audit::placement(&assessment.cluster, &placement)
-}
-
 /// Whether a rule keeps a VM from its target, so that free capacity would not help.
 fn breaks_rule(route: &Route, violations: &[Violation], step: &Move) -> bool {
     let cluster = &route.assessment.cluster;
@@ -151,7 +139,7 @@ fn ordered_tasks(route: &Route, single_count: usize) -> Vec<Task> {
     let Route { plan, assessment, moves, passages, .. } = route;
     let cluster = &assessment.cluster;
     let (mut tasks, mut builder) = (Vec::new(), MoveBuilder::new(plan, assessment));
-    let violations = final_violations(route);
+    let violations = route.final_violations();
     for (position, step) in moves.steps.iter().chain(&moves.stuck).enumerate() {
         for (vm, passage) in passages.vms(step) {
             if is_start(step.time) {

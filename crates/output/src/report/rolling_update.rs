@@ -12,7 +12,6 @@ use headroom_model::settings::choices::Choice;
 use headroom_model::settings::ranges::{Range, UncertainInput};
 use headroom_solver::cluster::{Cluster, VmIndex};
 use headroom_solver::survival::Cause;
-use headroom_text::report::operations::cpu_overload;
 use serde::Serialize;
 
 use super::amount::host_names;
@@ -262,7 +261,6 @@ impl PatchNight {
             Some((unit, survives)) => (Some(unit.word().key), survives.as_slice()),
             None => (None, &[][..]),
         };
-        let has_cpu = cpu_overload(plan, cluster, update).is_none();
         Some(PatchNight {
             total_seconds: Number::seconds(schedule.total),
             total_band: Band::from_range(ranges.total),
@@ -286,10 +284,10 @@ impl PatchNight {
             other_unit,
             window: window.map(|window| PatchWindow {
                 seconds: Number::seconds(window.length),
-                fits: window.fits && has_cpu,
-                fits_range: window.fits_range && has_cpu,
-                time_fits: window.fits,
-                time_fits_range: window.fits_range,
+                fits: window.fits,
+                fits_range: window.fits_range,
+                time_fits: window.time_fits,
+                time_fits_range: window.time_fits_range,
                 windows_needed: window.windows,
             }),
             parallel: parallel.as_ref().map(|update| ParallelWaves {

@@ -1,8 +1,8 @@
 //! The sections that options such as `--advice` and `--restarts` select.
 
 use headroom_analysis::analysis::Analysis;
+use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::{Assessment, FailureResult};
-use headroom_model::base::sorting::sort_by_key;
 use headroom_model::base::words::list;
 use headroom_text::report::blocks::{Table, TextSection};
 use headroom_text::report::moves::MovesText;
@@ -118,15 +118,10 @@ fn moves(outline: &mut Outline, text: MovesText) {
 
 /// Adds the restarts after each failure, the worst first.
 fn restarts(outline: &mut Outline, analysis: &Analysis, assessment: &Assessment) {
-    let failures = assessment.failures();
-    let evaluator = failures.evaluator(analysis.effort());
-    let evaluate = |unit| evaluator(&unit);
-    let mut outcomes: Vec<_> =
-        assessment.cluster.single_failures().map(evaluate).enumerate().collect();
-    sort_by_key(&mut outcomes, |(position, result)| (std::cmp::Reverse(result.rank), *position));
+    let outcomes = analysis.overview().map(Overview::ranked_failures).unwrap_or_default();
     outline.heading("Restarts");
     let visible = outline.visible_count(outcomes.len(), MAX_ROWS);
-    for (_, outcome) in &outcomes[..visible] {
+    for outcome in &outcomes[..visible] {
         restarts_after(outline, assessment, outcome);
     }
     outline.note_omitted(1, outcomes.len() - visible, "failure", "failures");

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 use headroom_analysis::advice::moves::Advice;
 use headroom_analysis::advice::recommendation::Route;
-use headroom_analysis::advice::transition::plan_moves;
+use headroom_analysis::advice::transition::Transition;
 use headroom_analysis::capacity::memory_sizes::nominal;
 use headroom_analysis::readiness::Level;
 use headroom_model::base::sorting::inserted;
@@ -109,10 +109,11 @@ impl MatchedVm<'_> {
 }
 
 impl ChangeSummary {
-    /// Describes how `proposed` differs from `current`.
-    pub fn between(current: &Plan, proposed: &Plan) -> ChangeSummary {
+    /// Describes how the proposed plan differs from the current one.
+    pub fn new(transition: Transition) -> ChangeSummary {
+        let Transition { current, proposed } = transition;
         let mut builder = SummaryBuilder {
-            plans: [current, proposed],
+            transition,
             actions: Vec::new(),
             lines: Vec::new(),
             is_unordered: false,
@@ -171,10 +172,8 @@ pub fn restart_hosts_table(current: &Plan, proposed: &Plan) -> Table {
     Table::new("Restart preferences", ["VM", "Restart host"], rows)
 }
 
-/// The moves from `current` to `proposed`, in order. Returns `None` unless every VM can reach its
-/// target host.
-pub fn ordered_moves(current: &Plan, proposed: &Plan) -> Option<Vec<MoveRow>> {
-    let Route { assessment, moves, .. } = plan_moves(current, proposed)?;
+/// The moves of a route, in order. Returns `None` unless every VM can reach its target host.
+pub fn ordered_moves(Route { assessment, moves, .. }: Route) -> Option<Vec<MoveRow>> {
     let is_complete = moves.stuck.is_empty();
     is_complete.then(|| describe_moves(&assessment.cluster, &Advice::Moves(moves)).rows)
 }
@@ -242,7 +241,7 @@ fn names(names: &[String]) -> String {
 /// Collects the title phrases and lines of a [`ChangeSummary`].
 struct SummaryBuilder<'a> {
     /// `[current, proposed]`.
-    plans: [&'a Plan; 2],
+    transition: Transition<'a>,
     /// Lowercase phrases for the title.
     actions: Vec<String>,
     lines: Vec<ChangeLine>,
@@ -281,12 +280,12 @@ impl SummaryBuilder<'_> {
 
     /// The name of a host, without the domain if all current hosts share it.
     fn host_label(&self, name: &str) -> String {
-        excerpt(self.plans[0].short_host_name(name))
+        excerpt(self.transition.current.short_host_name(name))
     }
 
     /// Describes hosts that are added or removed, or whose state or fields change.
     fn describe_hosts(&mut self) {
-        let [current, proposed] = self.plans;
+        let Transition { current, proposed } = self.transition;
         // Matched hosts are taken out, which leaves those that the proposal removes.
         let mut unmatched: BTreeMap<String, &HostGroup> = inserted(hosts_of(current));
         let mut added_by_size: BTreeMap<String, u64> = BTreeMap::new();
@@ -367,9 +366,9 @@ impl SummaryBuilder<'_> {
 
     /// Describes changes to the platform, plan-wide settings, readiness checks and import notes.
     fn describe_settings(&mut self) {
-        let [current, proposed] = self.plans;
+        let Transition { current, proposed } = self.transition;
         if current.platform != proposed.platform {
-            let [before, after] = self.plans.map(|plan| plan.platform_facts().name);
+            let [before, after] = [current, proposed].map(|plan| plan.platform_facts().name);
             self.add_action(format!("switch to {after}"));
             self.add_line("Platform", format!("{before} → {after}"));
         }
@@ -378,7 +377,7 @@ impl SummaryBuilder<'_> {
                 continue;
             }
             let value = |plan| field.phrase(field.effective(plan, plan).value);
-            let [before, after] = self.plans.map(value).map(|value| capitalized(&value));
+            let [before, after] = [current, proposed].map(value).map(|value| capitalized(&value));
             // A default that becomes an entered value changes nothing on the cluster.
             if before == after && !self.actions.is_empty() {
                 continue;
@@ -401,7 +400,7 @@ impl SummaryBuilder<'_> {
 
     /// Describes changed fields of pools, services, rules and VMs.
     fn describe_groups(&mut self, matched: &[MatchedVm<'_>]) {
-        let [current, proposed] = self.plans;
+        let Transition { current, proposed } = self.transition;
         let pools = current.pools.iter().zip(&proposed.pools);
         self.describe_fields(pools.map(|(before, after)| (before.name.clone(), [before, after])));
         let services = current.services.iter().zip(&proposed.services);
@@ -482,7 +481,7 @@ impl SummaryBuilder<'_> {
     }
 
     fn describe_new_vms(&mut self) {
-        let [current, proposed] = self.plans;
+        let Transition { current, proposed } = self.transition;
         let mut added: BTreeMap<String, Vec<String>> = BTreeMap::new();
         let new_vms = vms_of(proposed).skip(current.vm_count() as usize);
         for (group, index) in new_vms {
@@ -522,10 +521,8 @@ impl SummaryBuilder<'_> {
         // are few enough.
         let order_matters = routes.len() > 1;
         // The steps can outnumber the moved VMs, so the limit is checked again below.
-        let steps = (order_matters && moved <= MAX_LINES as u64).then(|| {
-            let [current, proposed] = self.plans;
-            ordered_moves(&Plan { host_labels: proposed.host_labels, ..current.clone() }, proposed)
-        });
+        let steps = (order_matters && moved <= MAX_LINES as u64)
+            .then(|| ordered_moves(self.transition.route()?));
         if let Some(steps) = steps.flatten().filter(|steps| (1..=MAX_LINES).contains(&steps.len()))
         {
             self.lines.extend(steps.into_iter().map(|step| ChangeLine {
@@ -571,7 +568,7 @@ mod tests {
 
     #[test]
     fn a_purchase_names_a_size_that_can_be_ordered() {
-        let change = ChangeSummary::between(&cluster(), &enlarged());
+        let change = ChangeSummary::new(Transition::new(&cluster(), &enlarged()));
         assert_eq!(change.title, "Add one 2 TiB host, move 2 VMs");
         let expected =
             ["new-host | Proposed host, 2 TiB, 64 cores", "app3 and app4 | pve1 → new-host"];
@@ -588,7 +585,7 @@ mod tests {
             .push(HostGroup { count: 3, ..HostGroup::new("esx1", Memory::from_mib(393_102), 32) });
         let mut proposed = current.clone();
         proposed.hosts[0].memory = Memory::from_mib(393_102 + 131_072);
-        let change = ChangeSummary::between(&current, &proposed);
+        let change = ChangeSummary::new(Transition::new(&current, &proposed));
         assert_eq!(change.title, "Add 128 GiB to each of 3 hosts");
         assert_eq!(change.lines[0].detail, "Add 128 GiB of memory, for 512 GiB in total");
     }
@@ -603,7 +600,7 @@ mod tests {
             preferred_owners: vec!["pve1.example.org".to_owned(), "pve3.example.org".to_owned()],
             ..current.vms[0].clone()
         });
-        let change = ChangeSummary::between(&current, &proposed);
+        let change = ChangeSummary::new(Transition::new(&current, &proposed));
         assert_eq!(change.title, "Set 1 restart preference");
         assert_eq!(lines(&change), ["app4 | Restart on pve3"]);
     }
@@ -612,7 +609,7 @@ mod tests {
     fn settings_are_named_in_the_lines() {
         let (current, mut proposed) = (cluster(), cluster());
         proposed.vms[0].highly_available = false;
-        let change = ChangeSummary::between(&current, &proposed);
+        let change = ChangeSummary::new(Transition::new(&current, &proposed));
         assert_eq!(change.title, "Change settings");
         assert!(
             lines(&change)[0].ends_with("Will stay down after a failure"),
@@ -628,7 +625,7 @@ mod tests {
         vm.host_bound = true;
         vm.storage_hosts = vec!["pve1.example.org".to_owned()];
         vm.limited_by.networks = vec!["Lab".to_owned()];
-        let change = ChangeSummary::between(&current, &cluster());
+        let change = ChangeSummary::new(Transition::new(&current, &cluster()));
         let details = Vec::from_iter(change.lines.iter().map(|line| &line.detail));
         assert_eq!(details, ["Can then run on every host"]);
     }

@@ -10,9 +10,9 @@ use headroom_analysis::analysis::overview::Overview;
 use headroom_model::base::Status;
 use headroom_model::base::sorting::inserted;
 use headroom_model::model::{HostGroup, ImportNote, Plan, VmGroup};
+use headroom_model::settings::HasSettings;
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::fields::Field;
-use headroom_model::settings::{Effort, HasSettings};
 use headroom_model::units::{Memory, count, whole_gib};
 use headroom_solver::cluster::sizing::running_memory;
 
@@ -26,14 +26,8 @@ use super::proposal::moves_with_status;
 use super::words::exact_memory;
 use crate::report::settings;
 
-/// The changes from the first plan to the second, each given with its title. Use the same effort as
-/// for the other results, so that the numbers agree.
-pub fn compare(plans: [(&str, &Plan); 2], effort: Effort) -> TextSection {
-    compare_analyses(plans.map(|(title, plan)| (title, Analysis::new(plan, effort))))
-}
-
-/// Like [`compare`], for the analysis of each plan.
-pub fn compare_analyses(analyses: [(&str, Analysis); 2]) -> TextSection {
+/// The changes from the first plan to the second, each given with its title.
+pub fn compare(analyses: [(&str, Analysis); 2]) -> TextSection {
     let sides = analyses.each_ref().map(|(title, analysis)| Side {
         title,
         plan: analysis.plan(),

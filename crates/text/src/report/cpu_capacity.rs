@@ -1,57 +1,24 @@
 //! Says that a CPU load meets an assumed clock, or exceeds all hosts in service.
 
 use headroom_analysis::analysis::overview::Overview;
+use headroom_analysis::capacity::cpu_shortage::CpuShortage;
 use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::Check;
-use headroom_assess::assess::checks::cpu::load_and_capacity;
 use headroom_model::base::words::counted;
 use headroom_model::model::{CheckKind, HostGroup, Plan};
 use headroom_model::units::{Megahertz, significant};
-use headroom_solver::cluster::{Cluster, HostIndex};
+use headroom_solver::cluster::Cluster;
 
-/// A CPU load above the capacity of all hosts in service.
-#[derive(Clone, Copy)]
-pub(super) struct CpuShortage {
-    load: u64,
-    capacity: u64,
+/// States a shortage that exists before any failure.
+pub(super) fn shortage_sentence(shortage: CpuShortage) -> String {
+    format!("CPU is short before any failure: {}.", shortage_clause(shortage))
 }
 
-impl CpuShortage {
-    pub(super) fn find(plan: &Plan, cluster: &Cluster) -> Option<CpuShortage> {
-        CpuShortage::without(plan, cluster, &[])
-    }
-
-    /// The shortage while these hosts are drained.
-    pub(super) fn without(
-        plan: &Plan,
-        cluster: &Cluster,
-        drained: &[HostIndex],
-    ) -> Option<CpuShortage> {
-        let load = load_and_capacity(plan, cluster)?.0.mhz();
-        let hosts = cluster.hosts_in_service().filter(|host| !drained.contains(host));
-        let capacity = hosts
-            .map(|host| &plan.hosts[cluster.host(host).group])
-            .map(|host| host.clock.times(plan.cores_for_vms(host).into()).mhz())
-            .fold(0, u64::saturating_add);
-        (capacity > 0 && load > capacity).then_some(CpuShortage { load, capacity })
-    }
-
-    /// Whether the load is a larger multiple of the capacity.
-    pub(super) fn exceeds(self, other: CpuShortage) -> bool {
-        u128::from(self.load) * u128::from(other.capacity)
-            > u128::from(other.load) * u128::from(self.capacity)
-    }
-
-    pub(super) fn sentence(self) -> String {
-        format!("CPU is short before any failure: {}.", self.amounts())
-    }
-
-    /// The load and the capacity, as a clause.
-    pub(super) fn amounts(self) -> String {
-        let [load, capacity] =
-            [self.load, self.capacity].map(|mhz| significant(mhz as f64 / 1000.0));
-        format!("the load is {load} GHz, and the hosts in service have {capacity} GHz")
-    }
+/// The load and the capacity, as a clause.
+pub(super) fn shortage_clause(shortage: CpuShortage) -> String {
+    let [load, capacity] =
+        [shortage.load, shortage.capacity].map(|mhz| significant(mhz as f64 / 1000.0));
+    format!("the load is {load} GHz, and the hosts in service have {capacity} GHz")
 }
 
 /// The line of a check. That of the CPU check starts with any shortage.
@@ -61,8 +28,8 @@ pub(super) fn with_shortage(overview: Overview, check: &Check, text: &str) -> St
         return text.to_owned();
     }
     match CpuShortage::find(overview.plan(), cluster) {
-        Some(shortage) if text.is_empty() => shortage.sentence(),
-        Some(shortage) => format!("{} {text}", shortage.sentence()),
+        Some(shortage) if text.is_empty() => shortage_sentence(shortage),
+        Some(shortage) => format!("{} {text}", shortage_sentence(shortage)),
         None => text.to_owned(),
     }
 }

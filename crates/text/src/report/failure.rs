@@ -329,7 +329,7 @@ fn vms_on_failed_hosts<'a>(
 }
 
 /// Memory of the VMs that stay down in the best attempt, in KiB.
-pub fn unplaced_memory(cluster: &Cluster, outcome: &FailureOutcome) -> i64 {
+fn unplaced_memory(cluster: &Cluster, outcome: &FailureOutcome) -> i64 {
     outcome
         .left_over
         .iter()

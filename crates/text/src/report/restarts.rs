@@ -1,8 +1,8 @@
 //! The rows of the restart table: where each VM restarts after each failure.
 
+use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::{Assessment, FailureResult};
 use headroom_model::base::sorting::sort_by_key;
-use headroom_model::settings::Effort;
 use headroom_solver::cluster::{FailureUnit, HostIndex, Placement, VmIndex};
 use headroom_solver::survival::{Verdict, VmOutcome};
 
@@ -24,11 +24,11 @@ pub struct RestartRow {
 }
 
 /// The affected VMs for each host in service, and for each fault domain if those fail. VMs are in priority order.
-pub fn table(assessment: &Assessment, placement: &Placement, effort: Effort) -> Vec<RestartRow> {
-    let scenarios = assessment.cluster.single_failures();
-    let evaluate = assessment.failures_of(placement).evaluator(effort);
-    let rows = scenarios
-        .flat_map(|failed| scenario_rows(assessment, placement, &failed, evaluate(&failed)));
+pub fn table(overview: Overview) -> Vec<RestartRow> {
+    let assessment = overview.assessment();
+    let rows = overview.single_failures().flat_map(|(failed, result)| {
+        scenario_rows(assessment, assessment.assumed_placement(), &failed, result)
+    });
     rows.collect()
 }
 

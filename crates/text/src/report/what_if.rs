@@ -39,7 +39,7 @@ pub fn headline(result: &WhatIf) -> String {
 
 /// Describes the CPU shortage because of which the answer advises against the changes.
 pub fn overload(result: &WhatIf) -> Option<String> {
-    cautions::caused_cpu_shortage(result).map(|shortage| shortage.sentence())
+    result.caused_cpu_shortage().map(super::cpu_capacity::shortage_sentence)
 }
 
 /// The prerequisites of the changes, each as a clause that follows "if you".

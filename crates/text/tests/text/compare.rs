@@ -1,5 +1,6 @@
 //! Tests the comparison of two plans.
 
+use headroom_analysis::analysis::Analysis;
 use headroom_model::model::{ImportNote, PlacementRule, Plan, VmMemory};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
@@ -14,7 +15,8 @@ fn small_plan() -> Plan {
 }
 
 fn compare_plans(before: &Plan, now: &Plan) -> TextSection {
-    compare([("Before", before), ("Now", now)], Effort::QUICK)
+    let analysis = |plan| Analysis::new(plan, Effort::QUICK);
+    compare([("Before", analysis(before)), ("Now", analysis(now))])
 }
 
 /// The cell texts of the table with this caption. Empty if there is no such table.

@@ -123,7 +123,7 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
         }
     }
     let fit = maintenance.window.map(|window| match window {
-        _ if !window.fits || text.overloads_cpu => Status::Broken,
+        _ if !window.fits => Status::Broken,
         _ if !window.fits_range || warning.is_some() => Status::Tight,
         _ => Status::Ok,
     });
@@ -151,7 +151,7 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
         },
         findings: text.findings.join(" "),
         is_uneventful: !shuts_down
-            && !text.overloads_cpu
+            && maintenance.cpu_overload.is_none()
             && effects::update_warning(analysis).is_none()
             && maintenance.service_outages.is_empty()
             && update.waves.iter().all(|wave| wave.is_proved()),

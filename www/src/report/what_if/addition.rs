@@ -2,6 +2,7 @@
 
 use headroom_analysis::advice::RecommendedActions;
 use headroom_analysis::advice::fixes::{Action, Fix};
+use headroom_analysis::advice::transition::Transition;
 use headroom_analysis::what_if::WhatIf;
 use headroom_assess::assess::checks::{Summary, SummaryStatus};
 use headroom_model::model::Plan;
@@ -102,7 +103,7 @@ fn build_procedure(current: &Plan, result: &WhatIf, fix: Option<&Action>) -> Pro
         steps,
         preferences,
         plan: Shared::new(plan.clone()),
-        change: ChangeSummary::between(current, plan),
+        change: ChangeSummary::new(Transition::new(current, plan)),
         before: result.before.uncounted_summary(),
         after: assessment.uncounted_summary(),
         board: board_after(plan, assessment, new_vms, Arrival::Added),

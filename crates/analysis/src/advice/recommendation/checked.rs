@@ -10,6 +10,7 @@ use headroom_model::base::problem::Problem;
 use headroom_model::base::sorting::inserted;
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
+use headroom_solver::audit::{self, Violation};
 use headroom_solver::cluster::{Cluster, Placement, VmIndex};
 
 use super::acceptance::{Rejection, rejection};
@@ -79,6 +80,18 @@ pub struct Route {
 }
 
 impl Route {
+    /// What is wrong with the placement after all moves, if some of them have no order.
+    pub fn final_violations(&self) -> Vec<Violation> {
+        if self.moves.stuck.is_empty() {
+            return Vec::new();
+        }
+        let mut placement = Placement::given(&self.assessment.cluster);
+        for step in self.moves.steps.iter().chain(&self.moves.stuck) {
+            placement.0[step.unit] = Some(step.to);
+        }
+        audit::placement(&self.assessment.cluster, &placement)
+    }
+
     /// A route whose moves are made one at a time.
     pub(crate) fn new(plan: Plan, assessment: Assessment, moves: Moves) -> Route {
         Route { passages: Passages::new(&plan, &assessment, &moves, &[]), plan, assessment, moves }

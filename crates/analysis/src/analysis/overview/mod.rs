@@ -9,6 +9,7 @@ mod disk_limit;
 mod domains;
 mod larger_headroom;
 mod moves;
+pub mod proof;
 mod purchase;
 mod second_plan;
 

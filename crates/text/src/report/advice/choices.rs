@@ -3,13 +3,13 @@
 use headroom_analysis::advice::fixes::grounds::Cause;
 use headroom_analysis::advice::fixes::{Action, Fix, HostPurchase};
 use headroom_analysis::analysis::overview::Overview;
-use headroom_analysis::capacity::gpus::gpus_needed_and_left;
+use headroom_analysis::capacity::gpus::lacks_gpus;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_assess::assess::checks::cpu::MAX_VCPUS_PER_CORE;
 use headroom_model::base::words::{alternatives, capitalized, counted, list};
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::units::count;
-use headroom_solver::cluster::{Dimension, probe_vm};
+use headroom_solver::cluster::probe_vm;
 use serde::{Deserialize, Serialize};
 
 use super::super::blocks::{Block, Cell, Row, Table};
@@ -245,7 +245,8 @@ fn without_fix(overview: Overview) -> Vec<String> {
         "No setting, memory upgrade or number of additional hosts was found to be enough."
             .to_owned(),
     ];
-    if lacks_gpus(overview) {
+    // The search buys only hosts like the present ones, which may have too few GPUs.
+    if lacks_gpus(overview.plan(), &overview.assessment().cluster, &overview.summary()) {
         notes.push(
             "Add GPUs to the hosts, or buy hosts with more GPUs. To check how many are enough, \
              enter them for each host and assess the cluster again."
@@ -258,12 +259,4 @@ fn without_fix(overview: Overview) -> Vec<String> {
             .map(|steps| format!("This step repairs a part of it: {}.", FixText::new(steps).title)),
     );
     notes
-}
-
-/// Whether GPUs are short. The search buys only hosts like the present ones, which may have too few.
-fn lacks_gpus(overview: Overview) -> bool {
-    let (needed, left) = gpus_needed_and_left(overview.plan(), &overview.assessment().cluster);
-    let summary = overview.summary();
-    let mut vms = summary.concerns().filter_map(|check| check.vm.as_ref());
-    needed > left || vms.any(|vm| vm.lacks == Some(Dimension::GpuParts))
 }

@@ -6,16 +6,15 @@
 use headroom_analysis::advice::license_count::{LicenseCount, required_licenses};
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::migration_answer::MigrationAnswer;
+use headroom_analysis::analysis::platforms::LostFeature;
 use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::base::Status;
 use headroom_model::base::problem::Problem;
 use headroom_model::base::words::{counted, list};
-use headroom_model::base::{Status, code};
-use headroom_model::model::{Plan, Platform, PlatformId, RuleKind};
+use headroom_model::model::{Plan, Platform, PlatformId};
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::host::host_reserve;
-use headroom_model::settings::service::{has_unsupported_disk, replica};
 use headroom_model::units::{Memory, count, excerpt};
-use headroom_solver::cluster::PlanRules;
 
 use super::super::blocks::{Block, Cell, Details, Row, Table, TextSection};
 use super::super::fleet_line::FleetLine;
@@ -23,16 +22,6 @@ use super::super::platform::{FactText, differing_facts};
 use super::super::rules::answer_text;
 use crate::report::migration;
 use crate::report::migration::rounded::time;
-
-/// Problems with a cluster, a host or a VM that is larger than the platform supports.
-const SIZE_LIMIT_CODES: [u16; 6] = [
-    code::CLUSTER_HOST_LIMIT,
-    code::CLUSTER_VM_LIMIT,
-    code::HOST_CORE_LIMIT,
-    code::HOST_MEMORY_LIMIT,
-    code::VM_VCPU_LIMIT,
-    code::VM_MEMORY_LIMIT,
-];
 
 const COLUMNS: [&str; 7] = [
     "Platform",
@@ -56,6 +45,8 @@ struct PlatformResult {
     /// The headline, the migration times and the platform's admission rules, for the row's details.
     sentences: Option<Vec<String>>,
     problems: Vec<Problem>,
+    lost_features: Vec<LostFeature>,
+    exceeded_limit: Option<Problem>,
 }
 
 /// Compares the plan on every platform, starting with the current one. `None` if the plan has
@@ -63,12 +54,14 @@ struct PlatformResult {
 pub fn platforms(analysis: &Analysis, has_details: bool) -> Option<TextSection> {
     let plan = analysis.plan();
     let current = PlatformResult::new(analysis, has_details)?;
-    let others: Vec<PlatformResult> = PlatformId::compared()
-        .filter(|platform| *platform != plan.platform)
-        .filter_map(|platform| {
-            PlatformResult::new(&analysis.moved_to(platform.facts().key), has_details)
+    let others = analysis.other_platforms().filter_map(|other| {
+        Some(PlatformResult {
+            lost_features: other.lost_features,
+            exceeded_limit: other.exceeded_limit,
+            ..PlatformResult::new(&other.analysis, has_details)?
         })
-        .collect();
+    });
+    let others = Vec::from_iter(others);
     let rows = [&current].into_iter().chain(&others).map(|result| result.row(&current));
     let table = Table::new("This plan on each platform (now → after the fix)", COLUMNS, rows);
     let note = "The hardware, the VMs and their rules stay. Settings and storage that belong to the \
@@ -155,17 +148,9 @@ impl PlatformResult {
             finding,
             sentences,
             problems: analysis.problems().to_vec(),
+            lost_features: Vec::new(),
+            exceeded_limit: None,
         })
-    }
-
-    /// The first limit that the plan exceeds here, but not on the current platform.
-    fn exceeded_limit(&self, current: &PlatformResult) -> Option<&Problem> {
-        let is_existing = |problem: &Problem| {
-            let mut existing = current.problems.iter();
-            existing.any(|other| other.code == problem.code && other.place == problem.place)
-        };
-        let mut problems = self.problems.iter();
-        problems.find(|problem| SIZE_LIMIT_CODES.contains(&problem.code.0) && !is_existing(problem))
     }
 
     fn name(&self) -> &'static str {
@@ -176,12 +161,12 @@ impl PlatformResult {
         let is_current = self.name() == current.name();
         let name =
             if is_current { format!("{} (current)", self.name()) } else { self.name().to_owned() };
-        let status = if self.status.recovers() && !self.lost_features(current).is_empty() {
+        let status = if self.status.recovers() && !self.lost_features.is_empty() {
             Cell::with_status(format!("{}, but loses features", self.label.text), Status::Tight)
         } else {
             self.label.clone()
         };
-        let limit = self.exceeded_limit(current);
+        let limit = self.exceeded_limit.as_ref();
         Row {
             cells: vec![
                 name.into(),
@@ -201,43 +186,12 @@ impl PlatformResult {
         }
     }
 
-    /// The service and rule features that are lost by moving from `current` to this platform.
-    fn lost_features(&self, current: &PlatformResult) -> Vec<String> {
-        let services = self.plan.services.iter();
-        let service_notes = services.flat_map(|service| {
-            let name = excerpt(&service.name);
-            let has_unsupported_disk =
-                |result: &PlatformResult| has_unsupported_disk(&result.plan, service);
-            let disk_type = service.shared_disk.unwrap_or_default().word().phrase;
-            let disk_note =
-                (has_unsupported_disk(self) && !has_unsupported_disk(current)).then(|| {
-                    format!("Service {name} cannot fail over with {disk_type} on this platform.")
-                });
-            let has_replica = replica(&current.plan, service).is_ok();
-            let replica_error = replica(&self.plan, service).err();
-            let replica_error = replica_error.filter(|_| has_replica);
-            let replica_note = replica_error.map(|reason| {
-                format!("Service {name} has no replica on this platform ({reason}).")
-            });
-            [disk_note, replica_note].into_iter().flatten()
-        });
-        let uses_affinity = (PlanRules::from_plan(&self.plan).all.iter())
-            .any(|rule| rule.kind == RuleKind::Affinity && !rule.groups.is_empty());
-        let [supported_here, supported_now] =
-            [self, current].map(|result| result.plan.platform.has_affinity_rules());
-        let affinity_note = (uses_affinity && supported_now && !supported_here).then(|| {
-            "This platform has no affinity rules. They require Windows Server 2022 or later."
-                .to_owned()
-        });
-        service_notes.chain(affinity_note).collect()
-    }
-
     /// The results on this platform, and the defaults that differ.
     fn details(&self, current: &PlatformResult, results: &[String]) -> Details {
         let differing = differing_facts(current.plan.platform_facts(), self.plan.platform_facts());
         let is_new = |problem: &&Problem| !current.problems.contains(problem);
         let new_problems = self.problems.iter().filter(is_new);
-        let sentences = self.lost_features(current).into_iter().chain(results.iter().cloned());
+        let sentences = self.lost_features.iter().map(lost_feature).chain(results.iter().cloned());
         let problems = new_problems.map(|problem| format!("{} {}", problem.cause, problem.action));
         let headers = ["Property", current.name(), self.name(), "Source"];
         let caption = format!("{} instead of {}", self.name(), current.name());
@@ -249,6 +203,23 @@ impl PlatformResult {
                 counted(differing.len() as u64, "property", "properties")
             ),
             blocks: notes.chain([Block::Table(facts)]).collect(),
+        }
+    }
+}
+
+fn lost_feature(feature: &LostFeature) -> String {
+    match feature {
+        LostFeature::SharedDisk(service, disk) => format!(
+            "Service {} cannot fail over with {} on this platform.",
+            excerpt(service),
+            disk.word().phrase
+        ),
+        LostFeature::Replica { service, reason } => {
+            format!("Service {} has no replica on this platform ({reason}).", excerpt(service))
+        }
+        LostFeature::AffinityRules => {
+            "This platform has no affinity rules. They require Windows Server 2022 or later."
+                .to_owned()
         }
     }
 }

@@ -14,20 +14,16 @@ mod year;
 
 use headroom_analysis::analysis::Analysis;
 use headroom_model::base::explain::Explanation;
-use headroom_model::model::Plan;
-use headroom_model::settings::Effort;
 
 use super::blocks::{Block, Details, Table};
 use crate::report::blocks::TextSection;
 
-pub use headroom_analysis::analysis::other_failure_tolerance;
 pub use methods::compare_methods;
 pub use outage::describe_outage;
 pub use update::{
     COLUMNS, RollingUpdateText, cluster_stop_rows, describe_maintenance_window, rolling_update,
     rows,
 };
-pub use window::cpu_overload;
 pub use year::describe_year;
 
 /// The key and the title of each topic.
@@ -38,11 +34,6 @@ pub const TOPICS: [(&str, &str); 3] = [
 ];
 
 /// Describes one of the [`TOPICS`]. `None` for another topic, or if the plan has errors.
-pub fn operations(plan: &Plan, topic: &str, effort: Effort) -> Option<TextSection> {
-    describe(&Analysis::new(plan, effort), topic)
-}
-
-/// Like [`operations`], for an existing analysis.
 pub(super) fn describe(analysis: &Analysis, topic: &str) -> Option<TextSection> {
     match topic {
         "night" => describe_maintenance_window(analysis),

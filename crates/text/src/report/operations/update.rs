@@ -66,8 +66,6 @@ pub fn describe_maintenance_window(analysis: &Analysis) -> Option<TextSection> {
 pub struct RollingUpdateText {
     /// Whether the update fits the plan's window, if there is one.
     pub window: Option<String>,
-    /// Whether a wave leaves less CPU than the measured load needs.
-    pub overloads_cpu: bool,
     /// How long the update takes.
     pub duration: String,
     /// The interruptions that the update causes, and the failures that are tolerated during it.
@@ -142,11 +140,9 @@ pub fn rolling_update(analysis: &Analysis) -> Option<RollingUpdateText> {
         blocks.push(Block::details("All moves", move_blocks(cluster, &update.schedule)));
     }
     blocks.push(method_note(assumptions(update, *main_uncertainty)));
-    let cpu_overload = window::cpu_overload(plan, cluster, update);
-    let overloads_cpu = cpu_overload.is_some();
     let findings = [
-        cpu_overload,
-        window::assumed_placement(analysis.overview()?.assessment()),
+        window::slow_wave(cluster, maintenance),
+        window::assumed_placement(analysis),
         shutdown_sentence(&update.schedule),
         window::preparations(cluster, update),
         window::single_moves(cluster, update),
@@ -159,8 +155,7 @@ pub fn rolling_update(analysis: &Analysis) -> Option<RollingUpdateText> {
         stopped_services(plan, service_outages),
     ];
     Some(RollingUpdateText {
-        window: maintenance.window.map(|window| window::fit_sentence(window, overloads_cpu)),
-        overloads_cpu,
+        window: maintenance.window.map(window::fit_sentence),
         duration: total_time(update, update_ranges),
         findings: findings.into_iter().flatten().collect(),
         options: window::options(maintenance),

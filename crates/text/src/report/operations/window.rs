@@ -1,59 +1,51 @@
-//! Answers whether a rolling update fits the maintenance window, and lists the alternatives.
+//! States whether a rolling update fits the maintenance window, and lists the alternatives.
 
 use headroom_analysis::advice::moves::Moves;
 use headroom_analysis::advice::moves::{Move, MoveMethod, MoveTime};
-use headroom_analysis::analysis::{Maintenance, WindowFit};
+use headroom_analysis::analysis::{Analysis, Maintenance, WindowFit};
 use headroom_assess::assess::checks::words::host_names;
-use headroom_assess::assess::{Assessment, Basis};
 use headroom_assess::migration::schedule::RollingUpdate;
-use headroom_assess::scheduler::even_spread;
 use headroom_model::base::words::{are, counted, list};
-use headroom_model::model::Plan;
 use headroom_model::units::duration;
 use headroom_solver::cluster::Cluster;
 
-use crate::report::cpu_capacity::CpuShortage;
+use crate::report::cpu_capacity::shortage_clause;
 use crate::report::migration::rounded_time;
 use crate::report::passages::preparation_steps;
 use crate::report::words::{unit_name, vm_name};
 
-pub(super) fn fit_sentence(window: WindowFit, overloads_cpu: bool) -> String {
+pub(super) fn fit_sentence(window: WindowFit) -> String {
     let length = duration(window.length);
-    match (window.fits, window.fits_range) {
-        (true, _) if overloads_cpu => {
-            format!("Do not patch at this CPU load, even with {length} to do it.")
-        }
-        (true, true) => format!("Fits in {length}."),
-        (true, false) => format!("Probably fits in {length}, but may take longer."),
-        (false, _) => format!("Does not fit in {length}."),
+    match (window.time_fits, window.fits, window.fits_range) {
+        (false, ..) => format!("Does not fit in {length}."),
+        (_, false, _) => format!("Do not patch at this CPU load, even with {length} to do it."),
+        (.., true) => format!("Fits in {length}."),
+        (.., false) => format!("Probably fits in {length}, but may take longer."),
     }
 }
 
-/// Describes the first wave that leaves too little CPU, for which a what-if advises against the drain.
-pub fn cpu_overload(plan: &Plan, cluster: &Cluster, update: &RollingUpdate) -> Option<String> {
-    update.waves.iter().find_map(|wave| {
-        let shortage = CpuShortage::without(plan, cluster, &wave.hosts)?;
-        Some(format!(
-            "The VMs would run slowly while {} {} drained, because {}. Patch when the load is lower, \
-             or shut down some VMs first.",
-            host_names(cluster, &wave.hosts),
-            are(wave.hosts.len() as u64),
-            shortage.amounts()
-        ))
-    })
+/// Describes the first wave that leaves too little CPU.
+pub(super) fn slow_wave(cluster: &Cluster, maintenance: &Maintenance) -> Option<String> {
+    let (hosts, shortage) = maintenance.cpu_overload.as_ref()?;
+    Some(format!(
+        "The VMs would run slowly while {} {} drained, because {}. Patch when the load is lower, \
+         or shut down some VMs first.",
+        host_names(cluster, hosts),
+        are(hosts.len() as u64),
+        shortage_clause(*shortage)
+    ))
 }
 
 /// States that the schedule of a plan without hosts starts from another placement than the even spread.
-pub(super) fn assumed_placement(assessment: &Assessment) -> Option<String> {
-    let is_proposed = assessment.basis == Basis::Planned
-        && even_spread(&assessment.cluster).as_ref() != Some(&assessment.placement);
-    is_proposed.then(|| "This starts from the proposed placement, not an even spread.".to_owned())
+pub(super) fn assumed_placement(analysis: &Analysis) -> Option<String> {
+    let sentence = "This starts from the proposed placement, not an even spread.";
+    analysis.starts_from_proposed_placement().then(|| sentence.to_owned())
 }
 
 /// Suggests splitting the update over several windows, or patching more hosts per wave.
 pub(super) fn options(maintenance: &Maintenance) -> Vec<String> {
     let split =
-        maintenance.window.filter(|window| !window.fits).map(|window| match window.windows {
+        maintenance.window.filter(|window| !window.time_fits).map(|window| match window.windows {
             Some(windows) => format!("Use {}.", counted(windows.into(), "window", "windows")),
             None => "Even one wave takes longer than the window.".to_owned(),
         });

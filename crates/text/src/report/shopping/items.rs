@@ -2,14 +2,12 @@
 
 use headroom_analysis::advice::change::added_raw_space;
 use headroom_analysis::advice::fixes::{Action, Fix};
-use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::capacity::memory_sizes::nominal;
 use headroom_analysis::sizing::{Columns, Fit, Price, SpacePurchase};
 use headroom_assess::assess::Assessment;
-use headroom_assess::assess::checks::CheckState;
 use headroom_model::base::words::{counted, list};
-use headroom_model::model::{CheckKind, HostGroup, Plan, Witness};
+use headroom_model::model::{HostGroup, Plan, Witness};
 use headroom_model::units::DiskSpace;
 use headroom_solver::cluster::Dimension;
 
@@ -88,8 +86,7 @@ pub fn option_items(
     let clusters = Vec::from_iter([plan].into_iter().chain(&columns.further_clusters));
     let hosts: u64 = clusters.iter().map(|plan| plan.host_count()).sum();
     let buys_hosts = price.omits_hosts || price.per_host.is_some();
-    let enlarged =
-        fix.map(|fix| &fix.then.plan).filter(|after| after.host_count() > plan.host_count());
+    let enlargement = fix.filter(|fix| fix.then.plan.host_count() > plan.host_count());
     let mut items = Vec::new();
     for group in clusters.iter().flat_map(|plan| &plan.hosts).filter(|_| buys_hosts) {
         add(&mut items, host(group, group.count.into()).quoted(price.per_host));
@@ -118,7 +115,7 @@ pub fn option_items(
     if !fit.keeps_running() {
         let has_witness = witness(plan, overview.assessment()).is_some()
             && !plan.assumes_two_node()
-            && enlarged.is_none_or(needs_witness);
+            && enlargement.is_none_or(Action::needs_witness);
         let witness = has_witness.then(|| witness_item(plan.policy.witness));
         let tie_breaker =
             (plan.storage.tie_breaker == Some(true)).then(|| small_machine(TIE_BREAKER));
@@ -132,25 +129,13 @@ pub fn option_items(
     items.extend(price.license_years.map(|years| {
         let term = counted(years.into(), "year", "years");
         let name = format!("License for one core of {}, for {term}", plan.platform_facts().name);
+        let enlarged = enlargement.map(|fix| &fix.then.plan);
         let cores =
             enlarged.map_or(price, Price::of_owned_hosts).licensed_cores.max(price.licensed_cores);
         item(ItemKind::License, name, cores)
             .quoted(price.per_core.map(|yearly| yearly.times(years.into())))
     }));
     items
-}
-
-/// Whether a cluster would lose quorum or its data without its witness.
-fn needs_witness(plan: &Plan) -> bool {
-    let mut plan = plan.clone();
-    plan.policy.witness = Some(Witness::None);
-    let fails = |overview: Overview| {
-        let summary = overview.assessment().uncounted_summary();
-        [CheckKind::Quorum, CheckKind::Storage]
-            .into_iter()
-            .any(|check| summary.state(check) == CheckState::Fail)
-    };
-    Analysis::for_plan(&plan).overview().is_none_or(fails)
 }
 
 /// Adds an item, or its quantity to an equal one.

@@ -1,8 +1,8 @@
 //! Explains the status of a column, and states whether today's cluster suffices.
 
 use headroom_analysis::analysis::overview::Overview;
+use headroom_analysis::capacity::cpu_shortage::lacks_cpu;
 use headroom_analysis::sizing::Fit;
-use headroom_assess::assess::checks::cpu::lacks_cores;
 use headroom_assess::assess::checks::words::{failures_clause, memory_rounded_up};
 use headroom_assess::assess::checks::{CheckState, SummaryStatus};
 use headroom_model::base::words::{counted, list};
@@ -72,7 +72,7 @@ fn causes(overview: Overview) -> Vec<Option<String>> {
     };
     let is_cpu_named = missing_memory(overview).is_none()
         && summary.leading_concern().is_some_and(|check| check.kind == CheckKind::Cpu);
-    let cpu = (lacks_cpu(overview) && !is_cpu_named)
+    let cpu = (lacks_cpu(overview.plan(), overview.assessment()) && !is_cpu_named)
         .then(|| "The hosts have too little CPU capacity.".to_owned());
     // Beside options that pass with more space, this could otherwise look like a reason for new hosts.
     let lacks_only_space = disks.is_some()
@@ -84,13 +84,6 @@ fn causes(overview: Overview) -> Vec<Option<String>> {
 
 fn loses_all_hosts(overview: Overview) -> bool {
     (1..=overview.target() as usize).contains(&overview.assessment().cluster.failure_units.len())
-}
-
-/// A measured overload counts too, although it leaves the CPU check unconfirmed.
-fn lacks_cpu(overview: Overview) -> bool {
-    let assessment = overview.assessment();
-    lacks_cores(overview.plan(), &assessment.cluster)
-        || assessment.uncounted_summary().state(CheckKind::Cpu) == CheckState::Fail
 }
 
 fn missing_memory(overview: Overview) -> Option<String> {
@@ -123,7 +116,9 @@ fn sufficiency(overview: Overview) -> String {
             format!("{ENOUGH} {}", Vec::from_iter(clauses).join(", ")).trim_end().to_owned()
         }
         (SummaryStatus::NotSafe, None) => deficiency(overview),
-        _ if lacks_cpu(overview) => "probably lacks CPU capacity".to_owned(),
+        _ if lacks_cpu(overview.plan(), overview.assessment()) => {
+            "probably lacks CPU capacity".to_owned()
+        }
         _ => "could not be confirmed as large enough".to_owned(),
     }
 }
@@ -142,7 +137,7 @@ fn deficiency(overview: Overview) -> String {
     };
     let lacking = [
         missing_memory(overview).map(|memory| format!("{memory} of memory")),
-        lacks_cpu(overview).then(|| "CPU capacity".to_owned()),
+        lacks_cpu(overview.plan(), overview.assessment()).then(|| "CPU capacity".to_owned()),
         disks,
     ];
     let lacking = list(lacking.into_iter().flatten(), usize::MAX);

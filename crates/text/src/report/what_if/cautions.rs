@@ -1,4 +1,4 @@
-//! What the answer to a what-if assumes, and the CPU shortage that speaks against a change.
+//! What the answer to a what-if assumes, and any CPU shortage that does not decide it.
 
 use headroom_analysis::what_if::WhatIf;
 use headroom_assess::assess::checks::{CheckState, SummaryStatus};
@@ -7,30 +7,15 @@ use headroom_model::units::excerpt;
 use headroom_solver::cluster::Dimension;
 
 use super::new_hosts::added_hosts;
-use crate::report::cpu_capacity::{CpuShortage, assumed_clock, has_load};
-
-/// The shortage after a possible change that the administrator chooses to make.
-fn cpu_shortage(result: &WhatIf) -> Option<CpuShortage> {
-    CpuShortage::find(&result.plan, &result.after.cluster)
-        .filter(|_| result.is_possible() && result.request().failed.is_empty())
-}
-
-/// The shortage, if the change causes it or makes it worse.
-pub(super) fn caused_cpu_shortage(result: &WhatIf) -> Option<CpuShortage> {
-    let after = cpu_shortage(result)?;
-    let before = CpuShortage::find(result.original(), &result.before.cluster);
-    before.is_none_or(|before| after.exceeds(before)).then_some(after)
-}
+use crate::report::cpu_capacity::{assumed_clock, has_load, shortage_clause, shortage_sentence};
 
 /// The sentences that end the answer to a possible change.
 pub(super) fn sentences(result: &WhatIf) -> Vec<String> {
     if !result.is_possible() {
         return Vec::new();
     }
-    let remaining = cpu_shortage(result).filter(|_| caused_cpu_shortage(result).is_none());
-    let shortage = remaining.map(CpuShortage::sentence).or_else(|| shortage_after_failure(result));
     let sentences = [
-        shortage,
+        cpu_shortage(result),
         witness(result),
         clock(result),
         lower_peak(result),
@@ -40,11 +25,14 @@ pub(super) fn sentences(result: &WhatIf) -> Vec<String> {
     sentences.into_iter().flatten().collect()
 }
 
-/// States that the hosts which remain after a failure do not carry the load.
-fn shortage_after_failure(result: &WhatIf) -> Option<String> {
-    let shortage = CpuShortage::find(&result.plan, &result.after.cluster)
-        .filter(|_| !result.request().failed.is_empty())?;
-    Some(format!("CPU is then short: {}.", shortage.amounts()))
+/// States a shortage after a failure, or one that the cluster already had.
+fn cpu_shortage(result: &WhatIf) -> Option<String> {
+    let shortage = result.cpu_shortage().filter(|_| result.caused_cpu_shortage().is_none())?;
+    Some(if result.request().failed.is_empty() {
+        shortage_sentence(shortage)
+    } else {
+        format!("CPU is then short: {}.", shortage_clause(shortage))
+    })
 }
 
 /// What quorum assumes, if that is new or the voters change.

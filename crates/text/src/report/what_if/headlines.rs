@@ -1,19 +1,20 @@
-//! Answers in one line the question that a what-if poses, for both the CLI and the web app.
+//! Words the [`Decision`] of a what-if in one line, for both the CLI and the web app.
 //!
 //! A [`WhatIf`] has the assessments before and after a change, and the steps (moves and starts)
-//! that the change needs. Its `obstacle` is the reason why the change is impossible or unconfirmed,
-//! and takes precedence over the status after the change. A [`Doubt`] qualifies or withholds a Yes.
+//! that the change needs. The line for a host failure states the VMs that are down instead of a Yes
+//! or No.
 
 use headroom_analysis::advice::fixes::Action;
 use headroom_analysis::advice::moves::MoveMethod;
+use headroom_analysis::capacity::cpu_shortage::CpuShortage;
 use headroom_analysis::capacity::memory_sum::MemorySum;
+use headroom_analysis::what_if::decision::{Answer, Decision, Reason};
 use headroom_analysis::what_if::doubts::Doubt;
 use headroom_analysis::what_if::prerequisites::Prerequisite;
 use headroom_analysis::what_if::step_times::{
     has_move_between_starts, leading_move_count, total_time,
 };
-use headroom_analysis::what_if::{Obstacle, WhatIf};
-use headroom_analysis::what_if::{Request, safety};
+use headroom_analysis::what_if::{Obstacle, Request, WhatIf};
 use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::words::{failures_clause, memory_rounded_up};
 use headroom_assess::assess::checks::{Summary, SummaryStatus};
@@ -26,11 +27,11 @@ use headroom_solver::cluster::VmIndex;
 use headroom_solver::survival::{Health, Verdict};
 use serde::{Deserialize, Serialize};
 
-use super::cautions::{self, caused_cpu_shortage};
+use super::cautions;
 use super::instructions::remedy_instructions;
 use super::sizes::by_size;
 use crate::report::advice::{FixText, action_with_status, status_after};
-use crate::report::cpu_capacity::CpuShortage;
+use crate::report::cpu_capacity::shortage_sentence;
 use crate::report::migration::rounded_time;
 use crate::report::what_if::conditions;
 use crate::report::{FailureModel, cpu_snapshot};
@@ -64,61 +65,17 @@ impl Headline {
     }
 }
 
-/// The answer as the value in JSON, which agrees with the headline.
-pub fn answer_key(result: &WhatIf) -> &'static str {
-    let doubts = result.doubts();
-    let is_plain =
-        || result.prerequisites().is_empty() && doubts.is_empty() && !needs_acceptance(result);
-    match &result.obstacle {
-        Some(Obstacle::OverBudget) => "unconfirmed",
-        Some(_) => "no",
-        None if caused_cpu_shortage(result).is_some() && is_unconfirmed(result) => "unconfirmed",
-        None if caused_cpu_shortage(result).is_some() => "no",
-        None if is_withheld(result, &doubts) => "unconfirmed",
-        None if result.remedy().is_some() => "yes-if",
-        None if is_approved(result) && is_plain() => "yes",
-        None if is_approved(result) => "yes-if",
-        None if is_unconfirmed(result) => "unconfirmed",
-        None => "no",
-    }
-}
-
-fn is_unconfirmed(result: &WhatIf) -> bool {
-    result.own_summaries()[1].status == SummaryStatus::Unconfirmed
-}
-
-/// Whether the status after a possible change is no reason against it.
-fn is_approved(result: &WhatIf) -> bool {
-    let (request, checked) = (result.request(), result.checked());
-    let is_temporary = !request.drained.is_empty() || !request.failed.is_empty();
-    let [old, new] = [checked.before(), checked.after()].map(safety);
-    let helps = request.only_relieves && new >= old || request.new_vms == 0 && new > old;
-    is_temporary || helps || result.own_summaries()[1].concerns().next().is_none()
-}
-
-/// Whether VMs are added although an earlier finding leaves the cluster no headroom.
-fn needs_acceptance(result: &WhatIf) -> bool {
-    let request = result.request();
-    request.new_vms > 0
-        && request.drained.is_empty()
-        && request.failed.is_empty()
-        && result.checked().after().concerns().next().is_some()
-}
-
-/// Whether a doubt leaves the change itself unconfirmed. A No stays one.
-fn is_withheld(result: &WhatIf, doubts: &[Doubt]) -> bool {
-    doubts.iter().any(|doubt| doubt.is_decisive)
-        && result.is_possible()
-        && (result.remedy().is_some() || is_approved(result) || is_unconfirmed(result))
-}
-
 /// The answer to the question that the changes ask.
 pub fn answer(result: &WhatIf) -> Headline {
-    let doubts = result.doubts();
-    let headline = match caused_cpu_shortage(result) {
-        Some(shortage) => shortage_headline(result, shortage),
-        None if is_withheld(result, &doubts) => withheld_headline(result, &doubts),
-        None => status_headline(result, &doubts),
+    let Decision { answer, reason, doubts } = result.decision();
+    let headline = match (reason, answer) {
+        (Reason::CpuShortage(shortage), _) => shortage_headline(result, answer, shortage),
+        (Reason::Doubt, _) => withheld_headline(result, &doubts),
+        _ if !result.request().failed.is_empty() => recovery_headline(result, &doubts),
+        (Reason::Obstacle(obstacle), _) => obstacle_headline(result, answer, obstacle),
+        (Reason::Remedy(fix), _) => remedy_headline(result, fix),
+        (Reason::Status, Answer::Yes | Answer::YesIf) => approval(result, answer, &doubts),
+        (Reason::Status, Answer::No | Answer::Unconfirmed) => warning(result, answer, &doubts),
     };
     let mut sentences = Vec::from_iter(doubts.iter().map(|doubt| doubt.check.reason()));
     // The reason of a No comes before the doubts.
@@ -178,53 +135,23 @@ fn reservation(doubts: &[Doubt], object: &str) -> String {
 }
 
 /// Advises against a change that overloads the hosts even if none fails.
-fn shortage_headline(result: &WhatIf, shortage: CpuShortage) -> Headline {
+fn shortage_headline(result: &WhatIf, answer: Answer, shortage: CpuShortage) -> Headline {
     let task = task(result.request());
-    let reason = format!("{} The VMs would run slowly.", shortage.sentence());
-    if is_unconfirmed(result) {
+    let reason = format!("{} The VMs would run slowly.", shortage_sentence(shortage));
+    if answer == Answer::Unconfirmed {
         return Headline::new(Status::Broken, "Unconfirmed.", &format!("Do not {task}."), &reason);
     }
     let reason = format!("{reason} {}", result.checked().after().headline);
     Headline::new(Status::Broken, "No,", &format!("do not {task}."), &reason)
 }
 
-/// The answer that follows from the obstacle, or from the status after the changes.
-fn status_headline(result: &WhatIf, doubts: &[Doubt]) -> Headline {
-    let request = result.request();
-    if !request.failed.is_empty() {
-        return recovery_headline(result, doubts);
-    }
-    let task = task(request);
-    let after = result.checked().after();
-    match (&result.obstacle, result.remedy()) {
-        (Some(obstacle @ Obstacle::OverBudget), _) => Headline::new(
-            Status::Unknown,
-            "Unconfirmed.",
-            &format!("Do not {task} yet."),
-            &obstacle_reason(result, obstacle),
-        ),
-        (Some(obstacle), _) => Headline::new(
-            Status::Broken,
-            "No,",
-            &format!("you cannot {task}."),
-            &obstacle_reason(result, obstacle),
-        ),
-        (None, Some(fix)) => remedy_headline(result, fix),
-        _ if is_approved(result) => {
-            let status = if after.concerns().next().is_none() {
-                status_sentences(result)
-            } else if request.drained.is_empty() {
-                match after.status {
-                    SummaryStatus::NotSafe => "However, the cluster is still not safe afterward.",
-                    _ => "However, the status is Unconfirmed afterward.",
-                }
-                .to_owned()
-            } else {
-                exposure(result, "Meanwhile, the")
-            };
-            approval(result, &task, doubts, &join([Some(status), cause(after, doubts)]))
-        }
-        _ => warning(result, &task, doubts),
+/// The headline for changes that cannot be made, or that the search could not decide.
+fn obstacle_headline(result: &WhatIf, answer: Answer, obstacle: &Obstacle) -> Headline {
+    let (task, reason) = (task(result.request()), obstacle_reason(result, obstacle));
+    if answer == Answer::Unconfirmed {
+        Headline::new(Status::Unknown, "Unconfirmed.", &format!("Do not {task} yet."), &reason)
+    } else {
+        Headline::new(Status::Broken, "No,", &format!("you cannot {task}."), &reason)
     }
 }
 
@@ -256,13 +183,24 @@ fn task(request: &Request) -> String {
     }
 }
 
-fn approval(result: &WhatIf, task: &str, doubts: &[Doubt], reason: &str) -> Headline {
+fn approval(result: &WhatIf, answer: Answer, doubts: &[Doubt]) -> Headline {
+    let (task, after) = (task(result.request()), result.checked().after());
+    let status = if after.concerns().next().is_none() {
+        status_sentences(result)
+    } else if result.request().drained.is_empty() {
+        match after.status {
+            SummaryStatus::NotSafe => "However, the cluster is still not safe afterward.",
+            _ => "However, the status is Unconfirmed afterward.",
+        }
+        .to_owned()
+    } else {
+        exposure(result, "Meanwhile, the")
+    };
     let mut clauses = conditions(result);
     clauses.extend(
-        needs_acceptance(result).then(|| "accept a risk that the cluster already has".to_owned()),
+        result.needs_acceptance().then(|| "accept a risk that the cluster already has".to_owned()),
     );
-    let is_clear =
-        clauses.is_empty() && doubts.is_empty() && result.checked().after().status.recovers();
+    let is_clear = answer == Answer::Yes && after.status.recovers();
     let rest = if clauses.is_empty() {
         format!("you can {task}{}.", reservation(doubts, "it"))
     } else {
@@ -272,19 +210,19 @@ fn approval(result: &WhatIf, task: &str, doubts: &[Doubt], reason: &str) -> Head
         if is_clear { Status::Ok } else { Status::Tight },
         "Yes,",
         &rest,
-        &join([Some(reason.to_owned()), duration_sentence(result)]),
+        &join([Some(status), cause(after, doubts), duration_sentence(result)]),
     )
 }
 
 /// The headline for a change after which every VM runs, but the cluster is not known to be safe.
-fn warning(result: &WhatIf, task: &str, doubts: &[Doubt]) -> Headline {
+fn warning(result: &WhatIf, answer: Answer, doubts: &[Doubt]) -> Headline {
     let [before, after] = result.own_summaries();
     let reason = join([cause(&after, doubts), required_work(result)]);
     let cluster = &result.after.cluster;
     let model = FailureModel::from_cluster(cluster);
-    let possible = possibility(result.request(), task);
-    match (before.status, after.status) {
-        (_, SummaryStatus::Unconfirmed) => Headline::new(
+    let possible = possibility(result.request());
+    match (before.status, answer) {
+        (_, Answer::Unconfirmed) => Headline::new(
             Status::Unknown,
             "Unconfirmed.",
             &format!("{possible}, but the cluster might not survive a failure."),
@@ -318,11 +256,11 @@ fn warning(result: &WhatIf, task: &str, doubts: &[Doubt]) -> Headline {
 }
 
 /// States that a change is possible, without reading as advice to make it.
-fn possibility(request: &Request, task: &str) -> String {
+fn possibility(request: &Request) -> String {
     match (request.new_vms, request.drained.is_empty() && request.retired.is_empty()) {
         (1, true) => "The new VM would start".to_owned(),
         (2.., true) => "The new VMs would start".to_owned(),
-        _ => format!("It is possible to {task}"),
+        _ => format!("It is possible to {}", task(request)),
     }
 }
 

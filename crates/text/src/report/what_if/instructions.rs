@@ -14,7 +14,6 @@ use headroom_model::model::VmGroup;
 use headroom_solver::cluster::{HostIndex, VmIndex};
 use serde::{Deserialize, Serialize};
 
-use super::cautions::caused_cpu_shortage;
 use super::{names, new_hosts};
 use crate::report::advice::{Source, ordered_steps};
 use crate::report::change::ChangeLine;
@@ -106,7 +105,7 @@ pub fn before_moves(result: &WhatIf) -> Vec<Instruction> {
 
 /// The step that stops a change which leaves too little CPU.
 pub fn cpu_step(result: &WhatIf) -> Option<Instruction> {
-    caused_cpu_shortage(result)?;
+    result.caused_cpu_shortage()?;
     let title = "Do not continue until there is more CPU capacity or less load";
     Some(Instruction::new(title.to_owned(), ""))
 }
