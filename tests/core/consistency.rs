@@ -14,13 +14,11 @@ mod each_check;
 use std::fs;
 use std::path::Path;
 
-use headroom_analysis::advice::recommend_actions;
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::outage::availability::{Method, year};
 use headroom_analysis::outage::service::services;
 use headroom_analysis::outage::timelines;
 use headroom_analysis::rules;
-use headroom_assess::migration::schedule::plan_rolling_update;
 use headroom_document::document;
 use headroom_model::model::{
     FailureUnit, HostState, Plan, PlatformId, Protection, Service, StorageKind, Takeover, Witness,
@@ -38,6 +36,7 @@ use headroom_text::report::compare::compare;
 use headroom_text::report::fleet::FleetCluster;
 use headroom_text::report::restarts;
 use serde_json::Value;
+use test_support::advice::next_actions;
 
 use test_support::full::{FullAssessment, assess_fully};
 use test_support::sentences::edge_case_plan;
@@ -266,7 +265,8 @@ fn false_promises(plan: &Plan) -> Vec<String> {
     );
 
     // Rolling updates.
-    let update = plan_rolling_update(plan, cluster, &assessment.placement, EFFORT);
+    let analysis = Analysis::new(plan, EFFORT);
+    let update = analysis.rolling_update().unwrap();
     for wave in &update.waves {
         let stays_up = quorum_and_storage.is_available_without(&wave.hosts);
         check(stays_up || wave.tolerates.is_none(), "a patch stops the cluster");
@@ -317,7 +317,7 @@ fn false_promises(plan: &Plan) -> Vec<String> {
     );
     // The restart table.
     let is_fatal = |unit: &&headroom_solver::cluster::FailureUnit| {
-        assessment.fail_unit_in(&assessment.placement, unit, EFFORT).stops()
+        assessment.tested_failures().evaluate_unit(unit, EFFORT).best_case.stops()
     };
     let fatal_units = cluster.failure_units.iter().filter(is_fatal).count();
     let restart_rows = restarts::table(Analysis::new(plan, EFFORT).overview().unwrap());
@@ -361,7 +361,7 @@ fn no_result_ignores_quorum_or_storage_failure() {
     // The search for fixes starts from the same result as the assessment.
     for (name, plan) in quorum_or_storage_failures() {
         let baseline =
-            recommend_actions(&plan, EFFORT).unwrap().now.assessment.capacity_only().tolerated();
+            next_actions(&plan, EFFORT).unwrap().now.assessment.capacity_only().tolerated();
         assert_eq!(baseline, assess_fully(&plan, EFFORT).assessment.unwrap().tolerated(), "{name}");
     }
 }

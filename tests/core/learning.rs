@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use headroom_migration::calibration::{LoggedMigration, learn};
+use headroom_migration::calibration::{Calibration, LoggedMigration, replay, screening};
 use headroom_migration::precopy::outcome;
 use headroom_migration::{Environment, VmInputs};
 use headroom_model::model::{Plan, PlatformId, Transport, VmGroup, WorkloadProfile};
@@ -11,6 +11,11 @@ use headroom_output::logs::read;
 use serde_json::Value;
 use test_support::clusters::seeds;
 use test_support::oracle::Random;
+
+/// The values that `headroom learn` accepts from these migrations.
+pub(crate) fn learn(plan: &Plan, logged: &[LoggedMigration]) -> Calibration {
+    replay::check(plan, &screening::screen(plan, logged)).accepted
+}
 
 struct Run {
     vm: VmGroup,

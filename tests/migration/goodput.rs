@@ -46,8 +46,6 @@ fn headers_are_subtracted() {
     {
         assert_goodput(gigabits, 9000, megabytes);
     }
-    assert_eq!(goodput::efficiency(1500), Percent::from_hundredths(9415));
-    assert_eq!(goodput::efficiency(9000), Percent::from_hundredths(9900));
     assert_goodput(10, 52, 0.0);
     assert_goodput(10, 0, 0.0);
 }

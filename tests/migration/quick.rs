@@ -81,18 +81,6 @@ fn agrees_with_measured_saved_states() {
     assert!(mean_error <= 0.02, "{mean_error}");
 }
 
-/// With four concurrent saves on the same storage, each takes four times as long to write and to
-/// read.
-#[test]
-fn concurrent_saves_share_the_storage() {
-    let mut plan = plan(PlatformId::HyperV2022, &[VmGroup::new("vm", Memory::from_gib(1), 1)]);
-    plan.storage.write = Some(ByteRate::from_megabytes(500));
-    plan.storage.read = Some(ByteRate::from_megabytes(500));
-    let alone = headroom_migration::migration_times(&plan)[0].quick;
-    let actual = alone.map_or(f64::NAN, |quick| quick.with_concurrency(4).downtime().as_secs_f64());
-    assert_near(actual, 4.0 * 2.0 * 1073.741824 / 500.0 + 0.06, 1e-6);
-}
-
 #[test]
 fn reports_storage_without_throughput() {
     let mut plan = plan(PlatformId::HyperV2008, &[VmGroup::new("vm", Memory::from_gib(1), 1)]);

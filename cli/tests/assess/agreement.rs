@@ -158,11 +158,9 @@ fn the_title_of_a_long_fix_names_its_purchase() {
     let words = Vec::from_iter(options.split(' ').chain(["-"]));
     let saved = run("assess", &words, &tables(&[(100, 16); 2], &vms)).stdout;
     let plan = headroom_document::document::decode(&saved).unwrap();
-    let advice = headroom_analysis::advice::recommend_actions(
-        &plan,
-        headroom_model::settings::Effort::THOROUGH,
-    )
-    .unwrap();
+    let advice =
+        test_support::advice::next_actions(&plan, headroom_model::settings::Effort::THOROUGH)
+            .unwrap();
     let mut long = advice.actions.iter().filter(|fix| fix.parts.len() > 3);
     let title = headroom_text::report::advice::action_title(long.next().unwrap());
     assert!(title.contains("GiB") && !title.contains("more changes"), "{title}");

@@ -83,7 +83,7 @@ fn new_vms_add_the_average_load() {
 #[test]
 fn advice_and_sizing_provide_for_the_load() {
     let plan = plan_with_load(144, 4, false);
-    let fixes = headroom_analysis::advice::recommend_actions(&plan, Effort::QUICK).unwrap();
+    let fixes = test_support::advice::next_actions(&plan, Effort::QUICK).unwrap();
     assert_eq!(fixes.actions[0].then.plan.host_count(), 4);
     assert_eq!(cpu_check_state(&fixes.actions[0].then.plan), CheckState::Pass);
     let mut request = Request::default();

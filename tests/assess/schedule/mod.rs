@@ -16,7 +16,7 @@ mod worked_examples;
 use headroom_analysis::analysis::Analysis;
 use headroom_assess::assess::Assessment;
 use headroom_assess::migration::schedule::{
-    HostSchedule, RollingUpdate, Schedule, drain_host, explain_waves, rolling_update,
+    HostSchedule, RollingUpdate, Schedule, drain_each_with, explain_waves, rolling_update,
 };
 use headroom_migration::{Environment, goodput};
 use headroom_model::model::{Plan, PlatformId};
@@ -44,13 +44,9 @@ pub(crate) fn schedule_update(plan: &Plan, assessment: &Assessment) -> RollingUp
 /// Schedules the drain of one host, with as many concurrent migrations as the rolling update uses.
 fn drain(plan: &Plan, assessment: &Assessment, host: u32) -> HostSchedule {
     let concurrency = schedule_update(plan, assessment).schedule.at_once;
-    drain_host(
-        plan,
-        &assessment.cluster,
-        &assessment.placement,
-        (HostIndex(host), concurrency),
-        Effort::INTERACTIVE,
-    )
+    let Assessment { cluster, placement, .. } = assessment;
+    let drains = drain_each_with(plan, cluster, placement, (concurrency, &[]), Effort::INTERACTIVE);
+    drains.into_iter().find(|drain| drain.wave.hosts == [HostIndex(host)]).unwrap()
 }
 
 /// Runs the independent checker on a schedule. With `all_return`, every VM must end on its original

@@ -1,6 +1,5 @@
 //! Free space, restrictions, priorities and failover hosts reach the answers.
 
-use headroom_analysis::advice::recommend_actions;
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::sizing::{HostModel, Request, size};
 use headroom_analysis::what_if::{Change, WhatIf, what_if};
@@ -13,6 +12,7 @@ use headroom_model::units::Memory;
 use headroom_text::report::advice::action_sentences;
 use headroom_text::report::headroom_answer;
 use serde_json::json;
+use test_support::advice::next_actions;
 use test_support::advice::second_plan;
 use test_support::clusters::reassess;
 
@@ -28,7 +28,7 @@ fn add_vms(plan: &Plan, count: u32) -> WhatIf {
 }
 
 fn fixes(plan: &Plan) -> Vec<String> {
-    let advice = recommend_actions(plan, Effort::THOROUGH).unwrap();
+    let advice = next_actions(plan, Effort::THOROUGH).unwrap();
     assert!(advice.actions[0].then.summary.status.recovers());
     advice.actions.iter().map(|action| action_sentences(action).join(" ")).collect()
 }

@@ -4,7 +4,7 @@
 
 use std::time::Duration;
 
-use headroom_migration::calibration::{Calibration, LoggedMigration, MigrationLog, learn};
+use headroom_migration::calibration::{Calibration, LoggedMigration, MigrationLog};
 use headroom_migration::ranges::RangeSampler;
 use headroom_model::model::{Plan, PlatformId, VmGroup};
 use headroom_model::units::{BitRate, ByteRate, Memory};
@@ -12,6 +12,8 @@ use headroom_output::logs::read;
 use headroom_text::report::blocks::TextSection;
 use proptest::prelude::*;
 use test_support::wording;
+
+use crate::learning::learn;
 
 const PROXMOX: &str = "\
 2026-03-02 23:59:50 starting migration of VM 201 to node 'north2' (192.0.2.12)

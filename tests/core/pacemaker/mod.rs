@@ -261,9 +261,7 @@ fn check_cluster(directory: &Path, results: &mut Results) {
     } else if does_recover {
         println!("seed {} recovers: {}", results.seed, summary.concerns().next().unwrap().reason());
     }
-    for action in
-        headroom_analysis::advice::recommend_actions(&plan, Effort::THOROUGH).unwrap().actions
-    {
+    for action in test_support::advice::next_actions(&plan, Effort::THOROUGH).unwrap().actions {
         let (mut fixed, text) = (pacemaker.clone(), action_sentences(&action).join(" "));
         let Some(nodes) = apply_action(&action, &plan, &generated, &mut fixed) else {
             results.count("fixes not applied", true);

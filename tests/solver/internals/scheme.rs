@@ -9,7 +9,7 @@ use headroom_solver::survival::storage::scheme::scheme;
 fn vsan_esa_space_matches_documentation() {
     let raw_space = |protection, hosts, gigabytes| {
         let scheme = scheme(StorageKind::VsanExpress, protection, hosts, 4).unwrap();
-        let raw_space = scheme.raw_space_for(DiskSpace::from_gigabytes(gigabytes));
+        let raw_space = DiskSpace::from_gigabytes(gigabytes).mul_div(scheme.taken, scheme.written);
         // Round to 10 MB, as the article does.
         (raw_space.bytes() + 5_000_000) / 10_000_000
     };
@@ -30,7 +30,8 @@ fn nested_parity_space_matches_microsoft_table() {
     let raw_space = |drives| {
         let kind = StorageKind::StorageSpacesDirect;
         let scheme = scheme(kind, Protection::NestedParity, 2, drives).unwrap();
-        scheme.raw_space_for(DiskSpace::from_gigabytes(100_000)).bytes() / 1_000_000_000_000
+        DiskSpace::from_gigabytes(100_000).mul_div(scheme.taken, scheme.written).bytes()
+            / 1_000_000_000_000
     };
     assert_eq!([4, 5, 6, 7, 12].map(raw_space), [280, 265, 256, 250, 250]);
 }

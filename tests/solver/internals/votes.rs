@@ -93,8 +93,8 @@ fn legacy_modes_tolerate_documented_failure_counts() {
     assert_eq!(max_tolerated(voting(QuorumRule::Majority, 7, Witness::None)), 3);
     let with_disk = voting(QuorumRule::Majority, 6, Witness::Disk);
     assert_eq!(max_tolerated(with_disk), 3);
-    assert!(with_disk.survives_without_witness(LostVotes::from_hosts(0), 2));
-    assert!(!with_disk.survives_without_witness(LostVotes::from_hosts(0), 3));
+    assert!(with_disk.survives(LostVotes::from_hosts(0), LostVotes { hosts: 2, witness: true }));
+    assert!(!with_disk.survives(LostVotes::from_hosts(0), LostVotes { hosts: 3, witness: true }));
     for hosts in 1..=16u32 {
         let without_witness = voting(QuorumRule::Majority, hosts, Witness::None);
         assert_eq!(max_tolerated(without_witness), hosts.div_ceil(2) - 1);
@@ -123,7 +123,7 @@ fn quorum_device_votes_depend_on_host_count_parity() {
     let odd = voting(QuorumRule::Majority, 3, Witness::QuorumDevice);
     assert_eq!((odd.votes(LostVotes::from_hosts(0)), max_tolerated(odd)), (Some(5), 2));
     // In exchange, quorum is lost if the device fails together with any host.
-    assert!(!odd.survives_without_witness(LostVotes::from_hosts(0), 1));
+    assert!(!odd.survives(LostVotes::from_hosts(0), LostVotes { hosts: 1, witness: true }));
 }
 
 #[test]
@@ -148,8 +148,12 @@ fn quorum_is_lost_when_static_witness_fails_with_one_of_three_hosts() {
     let dynamic_witness = voting(QuorumRule::Dynamic, 3, Witness::FileShare);
     let static_witness = Voting { witness_always_votes: true, ..dynamic_witness };
     // If the witness votes, it and one of the three hosts have two of the four votes.
-    assert!(dynamic_witness.survives_without_witness(LostVotes::from_hosts(0), 1));
-    assert!(!static_witness.survives_without_witness(LostVotes::from_hosts(0), 1));
+    assert!(
+        dynamic_witness.survives(LostVotes::from_hosts(0), LostVotes { hosts: 1, witness: true })
+    );
+    assert!(
+        !static_witness.survives(LostVotes::from_hosts(0), LostVotes { hosts: 1, witness: true })
+    );
     assert_eq!(max_tolerated(static_witness), 1);
 }
 

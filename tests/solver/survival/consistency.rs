@@ -2,7 +2,6 @@
 //! when a site fails.
 
 use headroom_analysis::advice::fixes::Fix;
-use headroom_analysis::advice::recommend_actions;
 use headroom_analysis::outage::service::{SiteFailureOutcome, services};
 use headroom_analysis::outage::timelines;
 use headroom_model::base::Status;
@@ -14,6 +13,7 @@ use headroom_model::settings::Effort;
 use headroom_solver::survival::QuorumAndStorage;
 use headroom_text::report::advice::advice;
 use headroom_text::report::verdict;
+use test_support::advice::next_actions;
 
 use test_support::advice::fixes_of;
 use test_support::simple::{assessment, simple_plan};
@@ -62,7 +62,7 @@ fn recommends_spreading_copies_across_sites() {
     let mut plan = sites(&[3, 3, 3]);
     plan.policy.witness = Some(Witness::Cloud);
     plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
-    let suggestions = recommend_actions(&plan, Effort::THOROUGH).unwrap();
+    let suggestions = next_actions(&plan, Effort::THOROUGH).unwrap();
     let first = fixes_of(&suggestions.actions[0]);
     assert_eq!(first, [Fix::KeepCopiesApart(FailureUnit::Site)]);
     let text = advice(&plan, "next", Effort::THOROUGH).unwrap();

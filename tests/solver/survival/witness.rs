@@ -4,7 +4,6 @@
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::outage::storm::NeverStarts;
 use headroom_analysis::outage::timelines;
-use headroom_assess::migration::schedule::plan_rolling_update;
 use headroom_migration::StaysDown;
 use headroom_model::model::{HostState, Plan, PlatformId, QuorumRule, Witness, WitnessPlace};
 use headroom_model::settings::Effort;
@@ -45,9 +44,8 @@ fn witness_host_is_patched_alone() {
     let wave_size_and_tolerance = |location: WitnessPlace| {
         let mut plan = with_witness_on("h1");
         plan.policy.witness_place = Some(location);
-        let result = assessment(&plan);
-        let effort = Effort::INTERACTIVE;
-        let update = plan_rolling_update(&plan, &result.cluster, &result.placement, effort);
+        let analysis = Analysis::new(&plan, Effort::INTERACTIVE);
+        let update = analysis.rolling_update().unwrap();
         let mut waves = update.waves.iter();
         let wave = waves.find(|wave| wave.hosts.contains(&HostIndex(1)));
         (wave.map(|wave| wave.hosts.len()), update.tolerates())
@@ -93,7 +91,7 @@ fn witness_fails_with_its_site_but_not_with_the_sites_only_host() {
     let result = assessment(&plan);
     let (effort, site) = (Effort::INTERACTIVE, &result.cluster.failure_units[0]);
     assert!(!result.fail(&[HostIndex(0)], effort).stops());
-    assert!(result.fail_unit_in(&result.placement, site, effort).stops());
+    assert!(result.tested_failures().evaluate_unit(site, effort).best_case.stops());
     wording::record(&quorum::sentence(&result));
     // A site whose host is only drained still has power. If all its hosts are offline, it may not.
     for (state, has_quorum) in [(HostState::Maintenance, true), (HostState::Offline, false)] {

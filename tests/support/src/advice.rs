@@ -1,6 +1,7 @@
 //! Settings and queries shared by the tests of advice and of its wording.
 
-use headroom_analysis::advice::fixes::{Action, Fix};
+use headroom_analysis::advice::fixes::{Action, Fix, RecommendedActions};
+use headroom_analysis::advice::power_off::PowerOffAdvice;
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::SecondPlan;
 use headroom_model::model::{Plan, ProbeVm};
@@ -23,6 +24,16 @@ pub const EFFORT: Effort = Effort {
 pub fn set_two_probe_sizes(plan: &mut Plan) {
     let size = |gib| ProbeVm { memory: Memory::from_gib(gib), vcpus: 1 };
     (plan.probe, plan.second_probe) = (Some(size(8)), Some(size(4)));
+}
+
+/// The fixes that every output lists. `None` if the plan has errors.
+pub fn next_actions(plan: &Plan, effort: Effort) -> Option<RecommendedActions> {
+    Analysis::new(plan, effort).next_actions(&mut |_| {}).cloned()
+}
+
+/// The hosts that can be powered off.
+pub fn hosts_off(plan: &Plan, effort: Effort) -> PowerOffAdvice {
+    Analysis::new(plan, effort).advice().hosts_off().unwrap().0.clone()
 }
 
 /// The fixes of an action, to compare or match as a slice.

@@ -15,10 +15,8 @@ use headroom_model::base::sorting::sort_by_key;
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
 use headroom_solver::cluster::{Cluster, Dimension, FreeCapacity, HostIndex, Placement, UnitIndex};
-use headroom_solver::packing::budget;
 
 use super::moves::{Moves, moves_towards};
-use super::recommendation::assess_current;
 use super::recommendation::record::moves_to;
 use super::recommendation::{Baseline, Checked};
 
@@ -65,31 +63,7 @@ pub struct Level {
 }
 
 /// Measures the load of the hosts, and finds moves that balance it. Returns `None` if the plan has
-/// errors or no current placement.
-///
-/// ```
-/// use headroom_analysis::advice::balance::balance;
-/// use headroom::settings::Effort;
-/// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
-/// # use headroom::units::Memory;
-/// // Two hosts of 100 GiB, and ten VMs of 9 GiB on the first.
-/// let mut plan = Plan::empty("Branch office", PlatformId::Proxmox);
-/// plan.hosts.push(HostGroup { count: 2, ..HostGroup::new("node1", Memory::from_gib(100), 16) });
-/// plan.vms.push(VmGroup {
-///     count: 10,
-///     current_hosts: vec!["node1".to_owned()],
-///     ..VmGroup::new("vm", Memory::from_gib(9), 2)
-/// });
-/// let balance = balance(&plan, Effort::THOROUGH).ok_or("the plan has errors")?;
-/// let moves = balance.levels[0].moves.as_ref().map(|moves| moves.steps.len());
-/// assert_eq!((balance.levels[0].above, moves), (1, Some(2)));
-/// # Ok::<(), &str>(())
-/// ```
-pub fn balance(plan: &Plan, effort: Effort) -> Option<Balance> {
-    budget::shared(effort, || search(plan, &assess_current(plan, effort).ok()?, effort))
-}
-
-/// Like [`balance`], for a plan that is already assessed.
+/// no current placement.
 pub(crate) fn search(plan: &Plan, assessment: &Assessment, effort: Effort) -> Option<Balance> {
     if assessment.basis != Basis::Given {
         return None;

@@ -61,7 +61,7 @@ pub mod transition;
 
 pub use bracket::{Bracket, BracketEnd};
 pub use change::is_new;
-pub use fixes::{RecommendedActions, recommend_actions};
+pub use fixes::RecommendedActions;
 pub use frontier::{Frontier, frontier};
 pub use growth::{Growth, growth, growth_alternatives};
 pub use hosts::{Purchases, hosts_to_buy, purchases};

@@ -20,13 +20,11 @@ use headroom_model::model::{HostGroup, HostState, Plan, QuorumRule, StorageKind,
 use headroom_model::settings::costs::idle_watts;
 use headroom_model::settings::{EffectivePolicy, Effort};
 use headroom_solver::cluster::{Cluster, HostIndex, Placement};
-use headroom_solver::packing::budget;
 use headroom_solver::placement::Answer;
 use headroom_solver::survival::{ClusterHealth, Health, QuorumAndStorage};
 
 use super::bracket::{Side, bisect};
 use super::moves::{Moves, moves_towards};
-use super::recommendation::assess_current;
 use super::recommendation::record::moves_to;
 use super::recommendation::{Advised, Baseline};
 use super::recommendation::{Assessed, Change};
@@ -72,35 +70,14 @@ pub struct PoweredOff {
     pub summary: Summary,
 }
 
-/// Finds the hosts that can be powered off overnight. Returns `None` if the plan has errors.
-///
-/// ```
-/// use headroom_analysis::advice::power_off::hosts_to_power_off;
-/// use headroom::settings::Effort;
-/// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
-/// # use headroom::units::Memory;
-/// // Seven hosts of 64 GiB, and VMs that fill two.
-/// let mut plan = Plan::empty("Branch office", PlatformId::HyperV2022);
-/// plan.hosts.push(HostGroup { count: 7, ..HostGroup::new("node1", Memory::from_gib(64), 16) });
-/// plan.vms.push(VmGroup { count: 10, ..VmGroup::new("vm", Memory::from_gib(10), 2) });
-/// plan.policy.tolerate = Some(1);
-/// let advice = hosts_to_power_off(&plan, Effort::THOROUGH).ok_or("the plan has errors")?;
-/// assert_eq!(advice.hosts.len(), 4);
-/// # Ok::<(), &str>(())
-/// ```
-pub fn hosts_to_power_off(plan: &Plan, effort: Effort) -> Option<PowerOffAdvice> {
-    budget::shared(effort, || search(plan, &assess_current(plan, effort).ok()?, effort))
-        .map(|(advice, _)| advice)
-}
-
 /// Whether the hosts store the VM disks by default, but the plan does not specify how.
 pub fn needs_storage_type(plan: &Plan) -> bool {
     plan.storage_kinds().all(|kind| kind == StorageKind::NotTold)
         && EffectivePolicy::from_plan(plan).quorum.value == QuorumRule::DynamicWithPool
 }
 
-/// The result of [`hosts_to_power_off`], and the constraint that rules out the hosts in
-/// [`PowerOffAdvice::tried`], if one does.
+/// Finds the hosts that can be powered off overnight, and the constraint that rules out the hosts
+/// in [`PowerOffAdvice::tried`], if one does.
 pub(crate) fn search(
     plan: &Plan,
     current: &Assessment,

@@ -16,10 +16,8 @@ use headroom_model::model::{Plan, ProbeVm};
 use headroom_model::settings::{EffectivePolicy, Effort};
 use headroom_model::units::Memory;
 use headroom_solver::cluster::{Dimension, HostIndex, probe_vm};
-use headroom_solver::packing::budget;
 
 use super::recommendation::Baseline;
-use super::recommendation::assess_current;
 
 /// The highest rating.
 pub const MAX_STARS: u32 = 5;
@@ -61,31 +59,7 @@ pub struct HostRating {
     pub then: Assessment,
 }
 
-/// Rates the hosts on which a new VM can start. Returns `None` if the plan has errors or no current
-/// placement.
-///
-/// ```
-/// use headroom_analysis::advice::start::rate_hosts;
-/// use headroom::settings::Effort;
-/// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
-/// # use headroom::units::Memory;
-/// // Three hosts of 64 GiB, two of which run a VM of 24 GiB.
-/// let mut plan = Plan::empty("Branch office", PlatformId::Proxmox);
-/// plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("node1", Memory::from_gib(64), 16) });
-/// for (name, host) in [("a", "node1"), ("b", "node2")] {
-///     let mut vm = VmGroup::new(name, Memory::from_gib(24), 2);
-///     vm.current_hosts = vec![host.to_owned()];
-///     plan.vms.push(vm);
-/// }
-/// let ratings = rate_hosts(&plan, Effort::THOROUGH).ok_or("the plan has errors")?;
-/// assert_eq!((ratings.hosts[0].host.as_str(), ratings.hosts[0].stars), ("node3", 5));
-/// # Ok::<(), &str>(())
-/// ```
-pub fn rate_hosts(plan: &Plan, effort: Effort) -> Option<HostRatings> {
-    budget::shared(effort, || search(plan, &assess_current(plan, effort).ok()?, effort))
-}
-
-/// Like [`rate_hosts`], for a plan that is already assessed.
+/// Rates the hosts on which a new VM can start. Returns `None` if the plan has no current placement.
 pub(crate) fn search(plan: &Plan, current: &Assessment, effort: Effort) -> Option<HostRatings> {
     let baseline = Baseline::new(plan, current, effort);
     if current.basis == Basis::Planned {

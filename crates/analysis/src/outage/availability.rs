@@ -149,11 +149,6 @@ pub fn availability(downtime: Duration) -> f64 {
     (1.0 - downtime.as_secs_f64() / YEAR.as_secs_f64()).max(0.0)
 }
 
-/// The downtime that an availability in percent allows in a year.
-pub fn allowed_downtime(percent: f64) -> Duration {
-    seconds((100.0 - percent) / 100.0 * YEAR.as_secs_f64())
-}
-
 /// Converts yearly downtime to a number of nines (3 for 99.9%). `None` if the downtime is zero.
 pub fn nines(downtime: Duration) -> Option<f64> {
     let unavailability = downtime.as_secs_f64() / YEAR.as_secs_f64();

@@ -12,7 +12,6 @@ use crate::advice::recommendation::edit::{Departure, EditedPlan};
 
 /// What a what-if asks. Hosts have the labels that sentences use.
 #[derive(Debug, Clone, Default)]
-#[non_exhaustive]
 pub struct Request {
     /// The hosts that fail.
     pub failed: Vec<String>,

@@ -15,11 +15,12 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
+use headroom_analysis::analysis::Analysis;
 use headroom_analysis::proof::{Formula, derivation, refutation};
 use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
-use headroom_output::export::{exported, why_none};
+use headroom_output::export::{explain_missing, exported};
 use headroom_solver::cluster::HostIndex;
 use headroom_solver::packing::bounds::Reason;
 use headroom_solver::packing::prices::BoundReason;
@@ -104,7 +105,7 @@ fn verified_proof(plan: &Plan, name: &str, dir: &TempDir) -> Option<VerifiedProo
             Reason::Exhausted { .. } | Reason::NoPlacement { .. } | Reason::NoRestart { .. }
         );
         assert!(is_search, "{name}: no proof of {:?}", refutation.reason);
-        let message = why_none(plan, "proof", Effort::THOROUGH);
+        let message = explain_missing(&Analysis::new(plan, Effort::THOROUGH), "proof");
         assert!(message.contains("trying every placement"), "{name}: {message}");
         return None;
     };

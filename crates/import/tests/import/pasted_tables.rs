@@ -7,8 +7,7 @@ use headroom_model::model::{
     HostGroup, HostState, Plan, PlatformId, Power, Priority, VmGroup, VmMemory,
 };
 use headroom_model::units::{Megahertz, Memory};
-use headroom_output::export::{csv_row, placement_csv};
-use headroom_text::report::placement::PlacementRow;
+use headroom_output::export::{csv, csv_row};
 use proptest::prelude::*;
 use test_support::{arbitrary, wording};
 
@@ -381,13 +380,8 @@ fn files_in_other_encodings_open() {
 
 #[test]
 fn csv_export_escapes_formulas() {
-    let row = |vm: &str| PlacementRow {
-        vm: vm.to_owned(),
-        host_now: "h1".to_owned(),
-        host_planned: "h, 2".to_owned(),
-        restarts_on: String::new(),
-    };
-    let text = placement_csv(&[row("=cmd()"), row("+1"), row("-1"), row("@x"), row("a\"b")]);
+    let rows = ["=cmd()", "+1", "-1", "@x", "a\"b"].map(|vm| [vm, "h1", "h, 2", ""]);
+    let text = csv(["VM", "Host now", "Host planned", "Restarts on"], rows.into_iter());
     let expected = "\u{feff}VM,Host now,Host planned,Restarts on\r\n\
                     '=cmd(),h1,\"h, 2\",\r\n\
                     '+1,h1,\"h, 2\",\r\n\

@@ -4,19 +4,9 @@
 //! cell that starts with `=`, `+`, `-`, `@`, a tab or a carriage return as a formula, and names in a plan are
 //! untrusted. Such cells get a leading `'`, as do the full-width forms of these characters.
 
-use headroom_text::report::placement::PlacementRow;
 use headroom_text::report::restarts::RestartRow;
 
 use crate::text::is_unprintable;
-
-/// The placement, with a header row.
-pub fn placement_csv(rows: &[PlacementRow]) -> String {
-    let headers = ["VM", "Host now", "Host planned", "Restarts on"];
-    csv(
-        headers,
-        rows.iter().map(|row| [&*row.vm, &row.host_now, &row.host_planned, &row.restarts_on]),
-    )
-}
 
 /// Where each VM restarts after each failure, with a header row.
 pub fn restarts_csv(rows: &[RestartRow]) -> String {

@@ -20,7 +20,7 @@ pub use change::{
     for_fix, moves_between, placement_between, preferences_between, what_if_script,
     what_if_script_file,
 };
-pub use csv::{csv, csv_row, placement_csv, restarts_csv};
+pub use csv::{csv, csv_row, restarts_csv};
 pub use fleet::{fleet_csv, fleet_markdown};
 pub use markdown::markdown;
 
@@ -189,12 +189,7 @@ pub fn unsupported(plan: &Plan, kind: &str) -> Option<&'static str> {
     commands::preferences::unsupported_reason(plan).filter(|_| kind == "restart-preferences")
 }
 
-/// Explains why [`exported`] returns `None` for this kind.
-pub fn why_none(plan: &Plan, kind: &str, effort: Effort) -> String {
-    explain_missing(&Analysis::new(plan, effort), kind)
-}
-
-/// The same as [`why_none`], from an existing analysis.
+/// Explains why [`from_analysis`] returns `None` for this kind.
 pub fn explain_missing(analysis: &Analysis, kind: &str) -> String {
     if let Some(reason) = unsupported(analysis.plan(), kind) {
         return reason.to_owned();

@@ -11,7 +11,6 @@ macro_rules! cluster_changes {
         #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
         #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
         #[serde(tag = "type", rename_all = "kebab-case", rename_all_fields = "camelCase", deny_unknown_fields)]
-        #[non_exhaustive]
         pub enum ClusterChange {
             $(#[doc = $description] $variant { $($field: $kind),* }),*
         }

@@ -8,7 +8,6 @@
 //! demand, and a *batch* is a number of units of one kind.
 
 use headroom_assess::assess::Assessment;
-use headroom_model::base::sorting::sort_by_key;
 use headroom_model::base::words::vms as counted_vms;
 use headroom_model::model::Plan;
 use headroom_model::settings::EffectivePolicy;
@@ -141,27 +140,6 @@ pub fn hosts(
         legend,
     };
     HostChart { bars, drawing, end }
-}
-
-/// The units that run on a host, in the order in which its bar shows them, each with its memory.
-pub fn units_on(
-    cluster: &Cluster,
-    placement: &Placement,
-    host: HostIndex,
-) -> Vec<(UnitIndex, Memory)> {
-    let size_of = |unit: UnitIndex| cluster.kind_of(unit).running.demand[Dimension::Memory];
-    let all_units = cluster.unit_indices();
-    let mut units: Vec<UnitIndex> =
-        all_units.filter(|unit| placement.host_of(*unit) == Some(host)).collect();
-    // This must match the order in which `draw_bar` draws the blocks and their batches.
-    let sort_key = |unit: &UnitIndex| {
-        let tone = tone_of(size_of(*unit));
-        let size_class = SIZE_CLASSES.iter().position(|(class_tone, ..)| *class_tone == tone);
-        (size_class, cluster.unit(*unit).kind, *unit)
-    };
-    sort_by_key(&mut units, sort_key);
-    let units = units.into_iter();
-    units.map(|unit| (unit, memory_from_kib(size_of(unit)))).collect()
 }
 
 /// Whether a unit is neither moved away nor shut down after a failure.

@@ -42,11 +42,6 @@ pub fn product_facts(platform: &Platform) -> Vec<FactText> {
 }
 
 /// The changes from one platform to another, such as “Hosts per cluster: 64 instead of 16.”
-pub fn differences(from: PlatformId, to: PlatformId) -> Vec<String> {
-    product_differences(from.facts(), to.facts())
-}
-
-/// Like [`differences`], also for a product without an ID of its own.
 pub fn product_differences(from: &Platform, to: &Platform) -> Vec<String> {
     differing_facts(from, to)
         .into_iter()
@@ -58,10 +53,6 @@ pub fn product_differences(from: &Platform, to: &Platform) -> Vec<String> {
 }
 
 /// The facts whose values differ, as `(from, to)` pairs.
-pub fn differing(from: PlatformId, to: PlatformId) -> Vec<(FactText, FactText)> {
-    differing_facts(from.facts(), to.facts())
-}
-
 pub(super) fn differing_facts(from: &Platform, to: &Platform) -> Vec<(FactText, FactText)> {
     let pairs = product_facts(from).into_iter().zip(product_facts(to));
     pairs.filter(|(before, after)| before.value != after.value).collect()
@@ -245,7 +236,8 @@ mod tests {
 
     #[test]
     fn lists_changed_limits_between_windows_versions() {
-        let changed = differences(PlatformId::HyperV2008R2, PlatformId::HyperV2012);
+        let changed =
+            product_differences(PlatformId::HyperV2008R2.facts(), PlatformId::HyperV2012.facts());
         assert!(changed.contains(&"Hosts per cluster: 64 instead of 16.".to_owned()));
         assert!(changed.contains(&"vCPUs per VM: 64 instead of 4.".to_owned()));
         assert!(changed.iter().any(|text| text.starts_with("Quorum: dynamic")));
@@ -255,7 +247,7 @@ mod tests {
     #[test]
     fn a_platform_does_not_differ_from_itself() {
         for id in PlatformId::all() {
-            assert_eq!(differences(id, id), [""; 0]);
+            assert_eq!(product_differences(id.facts(), id.facts()), [""; 0]);
         }
     }
 }

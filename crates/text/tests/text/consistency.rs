@@ -1,8 +1,7 @@
 //! Checks that the texts about maintenance, purchases and storage agree for one plan.
 
 use headroom_analysis::advice::fixes::Fix;
-use headroom_analysis::advice::recommend_actions;
-use headroom_assess::migration::schedule::plan_rolling_update;
+use headroom_analysis::analysis::Analysis;
 use headroom_model::base::Status;
 use headroom_model::model::{
     FailureOrder, FailureUnit, HostState, Plan, PlatformId, Protection, StorageKind, VmGroup,
@@ -12,6 +11,7 @@ use headroom_model::settings::Effort;
 use headroom_model::units::{DiskSpace, Memory};
 use headroom_text::report::advice::advice;
 use headroom_text::report::{storage, verdict};
+use test_support::advice::next_actions;
 
 use test_support::simple::{assessment, simple_plan};
 use test_support::sites::{lightly_loaded, sites};
@@ -97,7 +97,7 @@ fn cluster_without_rebuild_space_is_tight() {
 /// The step labels of each suggested action that tolerates `failures` failures. A purchase is
 /// labeled with its number of hosts.
 fn sufficient_fixes(plan: &Plan, failures: u32) -> Vec<Vec<String>> {
-    let suggestions = recommend_actions(plan, Effort::THOROUGH).unwrap();
+    let suggestions = next_actions(plan, Effort::THOROUGH).unwrap();
     let sufficient = suggestions.actions.iter();
     let sufficient = sufficient.filter(|action| action.then.survives(failures));
     let name = |step: &Fix| match step {
@@ -229,8 +229,8 @@ fn hosts_of_different_replica_pairs_share_a_wave() {
         vm.copies_on = vec![format!("h{}", index ^ 1)];
     }
     plan.operations.hosts_at_once = Some(2);
-    let results = assessment(&plan);
-    let update = plan_rolling_update(&plan, &results.cluster, &results.placement, Effort::THOROUGH);
+    let analysis = Analysis::new(&plan, Effort::THOROUGH);
+    let update = analysis.rolling_update().unwrap();
     assert!(update.waves.len() == 3, "{:?}", update.waves.len());
     assert!(update.waves.iter().all(|wave| wave.down.is_empty()));
 }

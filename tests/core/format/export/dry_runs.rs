@@ -2,13 +2,13 @@
 //!
 //! The clusters are generated in the cluster managers' own formats, with home nodes and failback.
 
-use headroom_analysis::advice::fixes::recommend_actions;
 use headroom_analysis::what_if::{Change, WhatIf, what_if};
 use headroom_import::detect_and_open_text;
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
 use headroom_output::export::{for_fix, what_if_script};
 use serde_json::{Value, json};
+use test_support::advice::next_actions;
 use test_support::clusters::seeds;
 use test_support::oracle::Random;
 
@@ -53,7 +53,7 @@ fn assert_dry_runs(lab: &Lab, plan: &Plan, seed: u64) {
     let mut scripts = Vec::from_iter(
         changes.into_iter().filter_map(|change| what_if_script(&evaluate(plan, change))),
     );
-    for fix in recommend_actions(plan, Effort::QUICK).iter().flat_map(|fixes| &fixes.actions) {
+    for fix in next_actions(plan, Effort::QUICK).iter().flat_map(|fixes| &fixes.actions) {
         if fix.then.plan.host_count() == plan.host_count() {
             scripts.extend(for_fix(plan, fix, "moves", Effort::QUICK).map(|file| file.text));
         }

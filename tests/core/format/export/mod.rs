@@ -28,11 +28,12 @@ test_support::skip_without_unix!(
     shell
 );
 
+use headroom_analysis::analysis::Analysis;
 use headroom_document::document;
 use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
-use headroom_output::export::{Exported, KINDS, csv_row, exported, restarts_csv, why_none};
+use headroom_output::export::{Exported, KINDS, csv_row, explain_missing, exported, restarts_csv};
 use headroom_text::report::restarts::RestartRow;
 use proptest::prelude::*;
 
@@ -400,7 +401,7 @@ fn report_includes_the_points_table_of_its_proof() {
 #[test]
 fn explains_unavailable_exports() {
     let _wording = wording::snapshot!();
-    let explain = |plan: &Plan, kind| why_none(plan, kind, Effort::QUICK);
+    let explain = |plan: &Plan, kind| explain_missing(&Analysis::new(plan, Effort::QUICK), kind);
     wording::record(&explain(&Plan::empty("", PlatformId::Proxmox), "placement"));
     let sentence = explain(&plan(PlatformId::Proxmox), "growth");
     wording::record(&sentence);

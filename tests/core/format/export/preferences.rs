@@ -3,12 +3,13 @@
 
 use std::collections::BTreeMap;
 
+use headroom_analysis::analysis::Analysis;
 use headroom_assess::scheduler::RestartState;
 use headroom_import::detect_and_open_text;
 use headroom_model::model::{HostGroup, Plan, PlatformId, Scheduler, VmGroup, VmOverhead};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
-use headroom_output::export::{exported, why_none};
+use headroom_output::export::{explain_missing, exported};
 use serde_json::json;
 use test_support::pacemaker::{Mix, cib, crm_simulate, random_plan};
 use test_support::wording;
@@ -326,6 +327,6 @@ fn explains_that_platform_has_no_preferences() {
     kubevirt.platform = PlatformId::KubeVirt;
     for plan in [kubevirt, order_sensitive_plan(PlatformId::Vsphere8, Scheduler::Any)] {
         assert_eq!(exported(&plan, EXPORT_KIND, Effort::QUICK), None);
-        wording::record(&why_none(&plan, EXPORT_KIND, Effort::QUICK));
+        wording::record(&explain_missing(&Analysis::new(&plan, Effort::QUICK), EXPORT_KIND));
     }
 }

@@ -84,7 +84,7 @@ use headroom_model::model::{CheckKind, Plan};
 use headroom_model::settings::Effort;
 use headroom_solver::packing::budget;
 
-use super::recommendation::{Baseline, assess_current};
+use super::recommendation::Baseline;
 use super::shared::SharedSearches;
 pub use action::Action;
 pub(crate) use choices::Hardware;
@@ -118,41 +118,8 @@ pub struct RecommendedActions {
     pub confirmations: Vec<Fix>,
 }
 
-/// Finds the recommended actions. Returns `None` if the plan has errors.
-///
-/// ```
-/// use headroom_analysis::advice::recommend_actions;
-/// use headroom::settings::Effort;
-/// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
-/// # use headroom::units::Memory;
-/// // Two hosts of 64 GiB that vote without a third.
-/// let mut plan = Plan::empty("Branch office", PlatformId::Proxmox);
-/// plan.hosts.push(HostGroup { count: 2, ..HostGroup::new("node", Memory::from_gib(64), 16) });
-/// plan.vms.push(VmGroup { count: 4, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
-/// let advice = recommend_actions(&plan, Effort::THOROUGH).ok_or("the plan has errors")?;
-/// assert!(!advice.now.survives(1));
-/// assert!(advice.actions[0].then.survives(1));
-/// # Ok::<(), &str>(())
-/// ```
-pub fn recommend_actions(plan: &Plan, effort: Effort) -> Option<RecommendedActions> {
-    recommend_with_progress(plan, effort, &mut |_| {})
-}
-
-/// Like [`recommend_actions`], but passes the preliminary result to `on_progress` whenever an
+/// Finds the recommended actions, and passes the preliminary result to `on_progress` whenever an
 /// action is found.
-pub fn recommend_with_progress(
-    plan: &Plan,
-    effort: Effort,
-    on_progress: &mut dyn FnMut(&RecommendedActions),
-) -> Option<RecommendedActions> {
-    let (assessment, shared) = (assess_current(plan, effort).ok()?, SharedSearches::default());
-    let recovery = Recovery::search(plan, &assessment, &shared, effort);
-    let hardware = Hardware::search(plan, &assessment, &recovery, effort);
-    let (known, unapplied) = ((&recovery, hardware.as_ref()), UnappliedFixes::default());
-    from_assessment(plan, &assessment, &shared, known, &unapplied, effort, on_progress)
-}
-
-/// Like [`recommend_with_progress`], for a plan that is already assessed.
 pub(crate) fn from_assessment(
     plan: &Plan,
     assessment: &Assessment,

@@ -4,7 +4,7 @@
 //! evaluates the unchanged plan and `then` the plan after an action.
 
 use headroom_analysis::advice::fixes::{Action, Deficiency, Fix, RecommendedActions};
-use headroom_analysis::advice::{purchases, recommend_actions};
+use headroom_analysis::advice::purchases;
 use headroom_model::model::{
     FailureUnit, HostGroup, HostState, Plan, PlatformId, Protection, Service, StorageKind,
     Takeover, VmGroup, Witness, WitnessPlace,
@@ -12,6 +12,7 @@ use headroom_model::model::{
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 use proptest::prelude::*;
+use test_support::advice::next_actions;
 
 use crate::advice::{EFFORT, property_case_count};
 use test_support::advice::fixes_of;
@@ -25,7 +26,7 @@ use test_support::wording;
 /// Returns the recommended actions, after asserting how many failures the unchanged plan tolerates.
 #[track_caller]
 fn recommend(plan: &Plan, expected_tolerated: u32) -> RecommendedActions {
-    let fixes = recommend_actions(plan, Effort::THOROUGH).unwrap();
+    let fixes = next_actions(plan, Effort::THOROUGH).unwrap();
     assert_eq!(fixes.now.assessment.capacity_only().tolerated(), Some(expected_tolerated));
     fixes
 }
@@ -234,7 +235,7 @@ fn combines_dependent_steps_into_one_action() {
     plan.policy.witness = Some(Witness::None);
     plan.policy.tolerate = Some(2);
     plan.hosts[3].state = HostState::Maintenance;
-    let fixes = recommend_actions(&plan, Effort::THOROUGH).unwrap();
+    let fixes = next_actions(&plan, Effort::THOROUGH).unwrap();
     let sufficient_action = fixes.actions.iter().find(|action| tolerated_after(action) >= Some(2));
     let steps = fixes_of(sufficient_action.expect("an action"));
     assert!(steps.len() > 1, "{steps:?}");
@@ -333,7 +334,7 @@ fn moving_to_a_replica_host_reverses_replication() {
 /// Checks that no action reduces fault tolerance, that a thorough assessment confirms each
 /// prediction, and that the most effective actions come first.
 fn check_actions(plan: &Plan) -> Result<(), TestCaseError> {
-    let fixes = recommend_actions(plan, EFFORT).unwrap();
+    let fixes = next_actions(plan, EFFORT).unwrap();
     let target = fixes.now.assessment.cluster.failures;
     let tolerated_failures = |plan: &Plan| {
         let assessment = assess_fully(plan, Effort::THOROUGH.to_decide(plan)).assessment;

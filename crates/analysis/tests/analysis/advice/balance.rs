@@ -1,6 +1,8 @@
 //! Load balancing moves.
 
-use headroom_analysis::advice::balance::balance;
+use headroom_analysis::advice::balance::Balance;
+use headroom_analysis::analysis::Analysis;
+use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
 use headroom_model::units::CpuRatio;
 use headroom_text::report::advice::advice;
@@ -8,12 +10,16 @@ use headroom_text::report::advice::advice;
 use test_support::simple::simple_plan;
 use test_support::wording;
 
+fn balance(plan: &Plan) -> Option<Balance> {
+    Analysis::new(plan, Effort::THOROUGH).advice().balance().cloned()
+}
+
 /// Hosts of 100 GiB with 90, 30 and 0 GiB in use.
 #[test]
 fn reaches_each_load_level_with_one_move() {
     let vms = [(30, 0), (30, 0), (20, 0), (10, 0), (30, 1)];
     let plan = simple_plan(&[100; 3], &vms);
-    let result = balance(&plan, Effort::THOROUGH).unwrap();
+    let result = balance(&plan).unwrap();
     assert_eq!((result.fullest.0.0, result.fullest.1), (0, 90));
     assert_eq!((result.emptiest.0.0, result.emptiest.1), (2, 0));
     // The full host must shed 10, 20 or 30 GiB. In each case, the VM of that size moves to the
@@ -29,7 +35,7 @@ fn reaches_each_load_level_with_one_move() {
     );
     // Each resulting plan meets its level.
     for level in &result.levels {
-        let after = balance(level.plan.as_ref().unwrap(), Effort::THOROUGH).unwrap();
+        let after = balance(level.plan.as_ref().unwrap()).unwrap();
         assert!(after.fullest.1 <= level.percent, "{after:?}");
     }
 }
@@ -39,7 +45,7 @@ fn reaches_each_load_level_with_one_move() {
 fn advises_no_move_that_reduces_failure_tolerance() {
     let _wording = wording::snapshot!();
     let plan = simple_plan(&[100; 3], &[(92, 0), (6, 0), (92, 1), (6, 1)]);
-    let result = balance(&plan, Effort::THOROUGH).unwrap();
+    let result = balance(&plan).unwrap();
     assert_eq!(result.levels[0].survives, Some(1));
     for level in &result.levels {
         assert_eq!((level.above, level.left), (2, 2));
@@ -58,16 +64,16 @@ fn vcpus_count_as_load_only_with_a_ratio_limit() {
     for vm in &mut plan.vms {
         vm.vcpus = 4;
     }
-    let result = balance(&plan, Effort::THOROUGH).unwrap();
+    let result = balance(&plan).unwrap();
     assert_eq!((result.levels[0].above, result.uncounted.unwrap().1), (0, 375));
     let text = advice(&plan, "balance", Effort::THOROUGH).unwrap().headline;
     wording::record(&text);
     plan.policy.vcpus_per_core = Some(CpuRatio::from_thousandths(4_000));
-    let result = balance(&plan, Effort::THOROUGH).unwrap();
+    let result = balance(&plan).unwrap();
     assert_eq!((result.fullest.1, result.uncounted), (94, None));
     for level in &result.levels {
         assert_eq!((level.above, level.left), (1, 0), "{level:?}");
-        let after = balance(level.plan.as_ref().unwrap(), Effort::THOROUGH).unwrap();
+        let after = balance(level.plan.as_ref().unwrap()).unwrap();
         assert!(after.fullest.1 <= level.percent, "{after:?}");
     }
     let text = advice(&plan, "balance", Effort::THOROUGH).unwrap().headline;
@@ -83,5 +89,5 @@ fn an_even_load_needs_no_move() {
     // Without a current placement, there is no advice.
     let mut unplaced = plan;
     unplaced.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
-    assert!(balance(&unplaced, Effort::THOROUGH).is_none());
+    assert!(balance(&unplaced).is_none());
 }

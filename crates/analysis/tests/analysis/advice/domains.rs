@@ -1,7 +1,7 @@
 //! Hosts to buy, with fault domains and quorum.
 
 use headroom_analysis::advice::fixes::Fix;
-use headroom_analysis::advice::{purchases, recommend_actions};
+use headroom_analysis::advice::purchases;
 use headroom_model::model::{
     Disk, FailureUnit, Plan, PlatformId, Pool, StorageKind, VmGroup, Witness, WitnessPlace,
 };
@@ -9,6 +9,7 @@ use headroom_model::settings::Effort;
 use headroom_model::units::{DiskSpace, Memory};
 use headroom_solver::placement::Answer;
 use headroom_text::report::advice::advice;
+use test_support::advice::next_actions;
 
 use test_support::advice::fixes_of;
 use test_support::sites::{lightly_loaded, sites};
@@ -89,7 +90,7 @@ fn adds_a_fault_domain_if_existing_ones_cannot_suffice() {
     let (below, above, domains) = purchase_bounds(&plan);
     assert_eq!((below, above), (Some(0), Some(1)));
     assert_eq!(domains.last(), Some(&(new_domain(&domains), 1)));
-    let actions = recommend_actions(&plan, Effort::THOROUGH).unwrap().actions;
+    let actions = next_actions(&plan, Effort::THOROUGH).unwrap().actions;
     assert!(
         actions[0].fixes().all(Fix::is_condition) && actions[0].condition().unwrap().gives_up()
     );
@@ -106,7 +107,7 @@ fn buys_hosts_to_equalize_site_votes() {
     plan.policy.witness = Some(Witness::Cloud);
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
     assert_eq!(purchase_bounds(&plan), (Some(1), Some(2), vec![domain(0, 2), domain(1, 0)]));
-    let first = &recommend_actions(&plan, Effort::THOROUGH).unwrap().actions[0];
+    let first = &next_actions(&plan, Effort::THOROUGH).unwrap().actions[0];
     assert!(first.then.survives(1));
 }
 
@@ -118,7 +119,7 @@ fn relocates_single_site_storage_instead_of_buying_hosts() {
     plan.storage.place = Some(WitnessPlace::FaultDomain("site0".to_owned()));
     let result = purchases(&plan, 1, Effort::THOROUGH).unwrap();
     assert!(result.needs_no_purchase());
-    let first = &recommend_actions(&plan, Effort::THOROUGH).unwrap().actions[0];
+    let first = &next_actions(&plan, Effort::THOROUGH).unwrap().actions[0];
     assert!(matches!(fixes_of(first).as_slice(), [Fix::StorageElsewhere(_)]));
     assert!(first.then.survives(1));
 }
@@ -144,7 +145,7 @@ fn the_pool_that_fails_with_a_site_is_named() {
             })
             .to_vec();
     }
-    let next = recommend_actions(&plan, Effort::THOROUGH).unwrap();
+    let next = next_actions(&plan, Effort::THOROUGH).unwrap();
     assert!(next.actions[0].then.survives(1));
     let text = headroom_text::report::advice::recommendations(&next).headline;
     wording::check_line(&text, &["Archive"]);
@@ -167,7 +168,7 @@ fn next_actions_include_every_purchase_option() {
     plan.vms = vec![VmGroup { count: 9, ..VmGroup::new("vm", Memory::from_gib(16), 1) }];
     let result = purchases(&plan, 1, Effort::THOROUGH).unwrap();
     let options = [&result.classes[0], result.in_new_places.as_ref().unwrap()];
-    let next = recommend_actions(&plan, Effort::THOROUGH).unwrap();
+    let next = next_actions(&plan, Effort::THOROUGH).unwrap();
     let buying =
         Vec::from_iter(next.actions.iter().filter(|action| action.upgrade_size().is_none()));
     // The verdict's choice keeps the racks equal.

@@ -1,8 +1,7 @@
 //! Each failed or unconfirmed check gets its own first action.
 
-use headroom_analysis::advice::fixes::{Fix, RecommendedActions, recommend_actions};
+use headroom_analysis::advice::fixes::{Fix, RecommendedActions};
 use headroom_analysis::advice::growth::growth;
-use headroom_analysis::advice::power_off::hosts_to_power_off;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::model::{
     CheckKind, HostGroup, HostState, ImportNote, NoteResult, Plan, PlatformId, QuorumRule,
@@ -12,6 +11,8 @@ use headroom_model::settings::Effort;
 use headroom_model::units::{CpuRatio, Memory, Percent};
 use headroom_text::report::advice::advice;
 use test_support::advice::fixes_of;
+use test_support::advice::hosts_off;
+use test_support::advice::next_actions;
 use test_support::simple::simple_plan;
 use test_support::wording;
 
@@ -23,7 +24,7 @@ fn lightly_loaded() -> Plan {
 /// The actions for a plan with this status. The first must make it safe, and the headline must contain `names`.
 #[track_caller]
 fn assert_fixable(plan: &Plan, status: SummaryStatus, names: &[&str]) -> RecommendedActions {
-    let next = recommend_actions(plan, Effort::QUICK).unwrap();
+    let next = next_actions(plan, Effort::QUICK).unwrap();
     assert_eq!(next.now.summary.status, status);
     assert!(next.actions[0].then.summary.status.recovers());
     wording::check(&advice(plan, "next", Effort::QUICK).unwrap().headline, names);
@@ -37,7 +38,7 @@ fn ha_is_enabled_before_anything_else() {
     plan.policy.ha_enabled = Some(false);
     let next = assert_fixable(&plan, SummaryStatus::NotSafe, &["HA"]);
     assert_eq!(fixes_of(&next.actions[0]), [Fix::EnableHa]);
-    assert!(hosts_to_power_off(&plan, Effort::QUICK).unwrap().hosts.is_empty());
+    assert!(hosts_off(&plan, Effort::QUICK).hosts.is_empty());
 
     // A fix contains all steps that are needed.
     let mut plan = simple_plan(&[16; 3], &[(12, 0), (6, 1), (6, 2)]);
@@ -139,16 +140,16 @@ fn hosts_stay_on_for_the_nodes_of_a_service_without_a_rule() {
     plan.policy.quorum = Some(QuorumRule::NotNeeded);
     (plan.vms[0].name, plan.vms[0].count) = ("node1".to_owned(), 5);
     plan.vms[0].current_hosts = plan.hosts[..5].iter().map(|host| host.name.clone()).collect();
-    let hosts_off = |plan: &Plan| hosts_to_power_off(plan, Effort::QUICK).unwrap().hosts.len();
-    assert_eq!(hosts_off(&plan), 4);
+    let off_count = |plan: &Plan| hosts_off(plan, Effort::QUICK).hosts.len();
+    assert_eq!(off_count(&plan), 4);
     plan.services.push(Service {
         name: "etcd".to_owned(),
         vms: ["node2", "node3", "node4"].map(str::to_owned).to_vec(),
         takeover: Some(Takeover::GuestCluster),
         ..Service::default()
     });
-    assert_eq!(hosts_off(&plan), 3);
-    let consolidated = hosts_to_power_off(&plan, Effort::QUICK).unwrap().then.unwrap().plan;
+    assert_eq!(off_count(&plan), 3);
+    let consolidated = hosts_off(&plan, Effort::QUICK).then.unwrap().plan;
     let hosts = (1..4).map(|member| consolidated.vms[0].current_host(member));
     assert_eq!(hosts.collect::<std::collections::BTreeSet<_>>().len(), 3);
     assert!(consolidated.rules.is_empty());
@@ -160,7 +161,7 @@ fn a_large_vm_gets_a_priority_before_anything_moves() {
     let mut plan =
         simple_plan(&[48; 3], &[(20, 0), (6, 0), (6, 0), (12, 1), (12, 1), (12, 2), (12, 2)]);
     plan.vms[1].name = plan.vms[0].name.clone();
-    let result = recommend_actions(&plan, Effort::QUICK).unwrap();
+    let result = next_actions(&plan, Effort::QUICK).unwrap();
     assert_eq!(result.now.summary.status, SummaryStatus::Unconfirmed);
     assert_eq!(fixes_of(&result.actions[0]), [Fix::RaisePriority(vec!["v0#1".to_owned()])]);
     assert!(result.actions[0].then.summary.status.recovers());
@@ -177,7 +178,7 @@ fn a_placement_and_a_scheduler_mode_together_come_before_a_purchase() {
         vm.current_hosts.clear();
         vm.anti_affinity = (index < 8).then(|| format!("pair{}", index / 2));
     }
-    let first = &recommend_actions(&plan, Effort::THOROUGH).unwrap().actions[0];
+    let first = &next_actions(&plan, Effort::THOROUGH).unwrap().actions[0];
     assert!(matches!(
         fixes_of(first)[..],
         [Fix::Move(_), Fix::SetScheduler(_)] | [Fix::SetScheduler(_), Fix::Move(_)]
@@ -189,7 +190,7 @@ fn a_placement_and_a_scheduler_mode_together_come_before_a_purchase() {
 fn memory_is_not_added_to_a_size_of_host_that_needs_none() {
     // Only the failure of the large host leaves too little: 128 GiB for 144 GiB.
     let plan = simple_plan(&[256, 64, 64], &[(8, 0); 18]);
-    let next = recommend_actions(&plan, Effort::QUICK).unwrap();
+    let next = next_actions(&plan, Effort::QUICK).unwrap();
     let mut actions = next.actions.iter();
     let upgrade =
         actions.find(|action| matches!(fixes_of(action)[..], [Fix::AddMemoryTo { .. }])).unwrap();

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use headroom_analysis::advice::power_off::PoweredOff;
-use headroom_analysis::advice::power_off::hosts_to_power_off;
 use headroom_model::model::{
     FailureUnit, Plan, PlatformId, QuorumRule, StorageKind, Witness, WitnessPlace,
 };
@@ -11,6 +10,7 @@ use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 use headroom_solver::validate::check;
 use headroom_text::report::advice::advice;
+use test_support::advice::hosts_off;
 
 use test_support::oracle::Random;
 use test_support::simple::simple_plan;
@@ -18,7 +18,7 @@ use test_support::sites::{in_site, sites};
 use test_support::wording;
 
 fn powered_off_names(plan: &Plan) -> Vec<String> {
-    hosts_to_power_off(plan, Effort::THOROUGH).unwrap().hosts
+    hosts_off(plan, Effort::THOROUGH).hosts
 }
 
 /// Four VMs of 30 GiB fill two hosts of 64 GiB, and a third host stays on for failover.
@@ -32,7 +32,7 @@ fn powers_off_as_many_hosts_as_capacity_allows() {
     // The default strategy ignores memory, and would overcommit one of three hosts.
     assert_eq!(powered_off_names(&plan), ["h4"]);
     plan.policy.scheduler = Some(headroom_model::model::Scheduler::PacemakerBalanced);
-    let result = hosts_to_power_off(&plan, Effort::THOROUGH).unwrap();
+    let result = hosts_off(&plan, Effort::THOROUGH);
     // The empty host is chosen first, then the last of the equally loaded hosts.
     assert_eq!(result.hosts, ["h4", "h3"]);
     assert!(result.found.is_exact());
@@ -132,7 +132,7 @@ fn splits_a_host_group_into_its_members() {
     plan.hosts[0].name = "esx08".to_owned();
     plan.hosts[0].count = 4;
     plan.vms[0].current_hosts = vec!["esx09".to_owned()];
-    let result = hosts_to_power_off(&plan, Effort::THOROUGH).unwrap();
+    let result = hosts_off(&plan, Effort::THOROUGH);
     assert_eq!(result.hosts, ["esx11", "esx10"]);
     let reduced_plan = result.then.unwrap().plan;
     let groups = reduced_plan.hosts.iter().map(|host| (host.name.as_str(), host.count));
@@ -173,7 +173,7 @@ fn a_site_whose_witness_is_needed_is_not_switched_off() {
     plan.policy.witness = Some(Witness::FileShare);
     for (place, is_off) in [(Some(WitnessPlace::Elsewhere), true), (in_site(0), false)] {
         plan.policy.witness_place = place;
-        let result = hosts_to_power_off(&plan, Effort::THOROUGH).unwrap();
+        let result = hosts_off(&plan, Effort::THOROUGH);
         assert_eq!(result.hosts.contains(&"h0".to_owned()), is_off);
         assert!(result.then.is_none_or(|off| off.assessment.runs_without_failure()));
     }
@@ -303,7 +303,7 @@ fn applying_the_advice_keeps_rules_and_cpu_types() {
     let mut plans_with_advice = 0;
     for seed in test_support::oracle::rotating(100) {
         let before = mixed_cluster(&mut Random::new(seed));
-        let result = hosts_to_power_off(&before, Effort::INTERACTIVE).unwrap();
+        let result = hosts_off(&before, Effort::INTERACTIVE);
         let Some(PoweredOff { plan: after, assessment, .. }) = &result.then else {
             continue;
         };

@@ -1,7 +1,6 @@
 //! A problem in the plan's settings gets an action that fixes it, instead of a purchase.
 
 use headroom_analysis::advice::fixes::{Action, Deficiency, Fix, RecommendedActions};
-use headroom_analysis::advice::recommend_actions;
 use headroom_model::model::{
     FailureUnit, HostState, Plan, PlatformId, Protection, QuorumRule, Service, SharedDisk,
     StorageKind, Takeover, VmGroup, Witness, WitnessPlace,
@@ -21,7 +20,7 @@ fn lightly_loaded() -> Plan {
 
 #[track_caller]
 fn next_actions(plan: &Plan) -> RecommendedActions {
-    recommend_actions(plan, Effort::THOROUGH).unwrap()
+    test_support::advice::next_actions(plan, Effort::THOROUGH).unwrap()
 }
 
 /// Asserts that the first action is just this change and resolves everything, that no action buys

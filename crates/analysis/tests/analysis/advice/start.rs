@@ -1,6 +1,7 @@
 //! Star ratings of the hosts on which a new VM could start.
 
-use headroom_analysis::advice::start::rate_hosts;
+use headroom_analysis::advice::start::HostRatings;
+use headroom_analysis::analysis::Analysis;
 use headroom_assess::assess::checks::CheckState;
 use headroom_model::model::{CheckKind, Plan, ProbeVm, StorageKind, WitnessPlace};
 use headroom_model::settings::Effort;
@@ -14,6 +15,10 @@ use test_support::full::assess_fully;
 use test_support::simple::simple_plan;
 use test_support::wording;
 
+fn ratings_of(plan: &Plan) -> Option<HostRatings> {
+    Analysis::new(plan, Effort::THOROUGH).advice().starts().cloned()
+}
+
 fn probe_vm(gib: u64) -> Option<ProbeVm> {
     Some(ProbeVm { memory: Memory::from_gib(gib), vcpus: 1 })
 }
@@ -24,7 +29,7 @@ fn rates_emptiest_host_highest_and_unsafe_hosts_zero() {
     // With the new 6 GiB VM, the hosts would have 8 of 32, 22 of 32 and 4 of 16 GiB free.
     let mut plan = simple_plan(&[32, 32, 16], &[(18, 0), (4, 1), (6, 2)]);
     plan.probe = probe_vm(6);
-    let ratings = rate_hosts(&plan, Effort::THOROUGH).unwrap();
+    let ratings = ratings_of(&plan).unwrap();
     let hosts: Vec<_> = ratings
         .hosts
         .iter()
@@ -46,14 +51,14 @@ fn rates_emptiest_host_highest_and_unsafe_hosts_zero() {
     // A 14 GiB VM on h0 raises its load to 32 GiB, while h1 has only 28 GiB free. On h1, it blocks
     // the restart of the 18 GiB VM.
     plan.probe = probe_vm(14);
-    let ratings = rate_hosts(&plan, Effort::THOROUGH).unwrap();
+    let ratings = ratings_of(&plan).unwrap();
     assert!(ratings.hosts.iter().all(|rating| rating.stars == 0));
     assert_eq!(ratings.full, 1);
     // Only the failure of h2 is not survived. Another 24 GiB on h0 or h1 would add a failing
     // scenario.
     let mut plan = simple_plan(&[32, 32, 32], &[(6, 0), (6, 1), (30, 2)]);
     plan.probe = probe_vm(24);
-    let ratings = rate_hosts(&plan, Effort::THOROUGH).unwrap();
+    let ratings = ratings_of(&plan).unwrap();
     let stars: Vec<u32> = ratings.hosts.iter().map(|rating| rating.stars).collect();
     assert_eq!(stars, [0, 0]);
 }
@@ -70,7 +75,7 @@ fn no_host_has_stars_if_storage_is_full() {
         for vm in &mut plan.vms {
             vm.disk = Some(DiskSpace::from_gigabytes(100));
         }
-        let ratings = rate_hosts(&plan, Effort::THOROUGH).unwrap();
+        let ratings = ratings_of(&plan).unwrap();
         ratings.hosts.iter().filter(|rating| rating.stars > 0).count()
     };
     assert_eq!([1_000, 1_100].map(suitable_hosts), [0, 3]);
@@ -101,7 +106,7 @@ proptest! {
             assessment.summary().state(CheckKind::Restart)
         };
         let restart_check_before = restart_check(&plan);
-        for rating in rate_hosts(&plan, Effort::THOROUGH).map_or(Vec::new(), |ratings| ratings.hosts) {
+        for rating in ratings_of(&plan).map_or(Vec::new(), |ratings| ratings.hosts) {
             let after = failed_scenarios(&rating.plan);
             let keeps_restart = restart_check_before != CheckState::Pass || restart_check(&rating.plan) == CheckState::Pass;
             prop_assert_eq!(rating.stars > 0, after <= before && keeps_restart, "{} {:?} {:?}", rating.host, before, after);

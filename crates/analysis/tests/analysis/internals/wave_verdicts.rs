@@ -1,10 +1,10 @@
 //! Tests of `advice::recommendation::wave_verdicts`.
 
+use headroom_analysis::analysis::Analysis;
 use test_support::full::assess_fully;
 use test_support::valid_plans::valid_plan;
 
 use headroom_analysis::advice::recommendation::wave_verdicts::WaveVerdicts;
-use headroom_assess::migration::schedule::plan_rolling_update;
 use headroom_model::settings::Effort;
 
 #[test]
@@ -16,8 +16,8 @@ fn incremental_update_matches_full_assessment() {
             continue;
         };
         let verdicts = WaveVerdicts::new(&plan, &assessment, effort);
-        let waves =
-            plan_rolling_update(&plan, &assessment.cluster, &assessment.placement, effort).waves;
+        let analysis = Analysis::new(&plan, effort);
+        let waves = &analysis.rolling_update().unwrap().waves;
         for (wave, failures) in waves.iter().zip([1, 1, 2].into_iter().cycle()) {
             let Ok(expected) = verdicts.assess(&wave.hosts, &wave.placement, failures) else {
                 continue;

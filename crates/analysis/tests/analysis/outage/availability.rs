@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use headroom_analysis::outage::availability::{
-    Method, MethodYear, NoEstimate, Year, allowed_downtime, availability, chance, nines, year,
+    Method, MethodYear, NoEstimate, Year, availability, chance, nines, year,
 };
 use headroom_analysis::outage::timelines;
 use headroom_model::model::{Plan, PlatformId, Power, Witness, WitnessPlace};
@@ -31,14 +31,13 @@ fn matches_published_table_of_nines() {
         (99.9999, 31.5, 6.0),
         (99.99999, 3.15, 7.0),
     ] {
-        let allowed = allowed_downtime(percent);
-        let error = (allowed.as_secs_f64() - expected).abs() / expected;
-        assert!(error < 0.002, "{percent} %: {allowed:?}, published {expected} s");
-        assert!((nines(allowed).unwrap() - expected_nines).abs() < 1e-4);
-        assert!((100.0 * availability(allowed) - percent).abs() < 1e-9);
+        // The published times have three or four digits.
+        let published = Duration::from_secs_f64(expected);
+        assert!((nines(published).unwrap() - expected_nines).abs() < 1e-3, "{percent} %");
+        let unavailable = 100.0 - 100.0 * availability(published);
+        assert!((unavailable / (100.0 - percent) - 1.0).abs() < 0.002, "{percent} %");
     }
     assert_eq!(nines(Duration::ZERO), None);
-    assert_eq!(allowed_downtime(100.0), Duration::ZERO);
 }
 
 /// Three hosts on 1 GbE, each with a 4 GiB VM that dirties no memory.

@@ -40,7 +40,6 @@ pub enum AssumedValue {
 
 /// A value that decides a figure although it was not entered, or that the figures do not show.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Assumption {
     /// The path of its field in a plan file.
     pub path: String,

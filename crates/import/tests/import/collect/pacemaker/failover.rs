@@ -168,8 +168,7 @@ fn migration_timeouts_are_inherited() {
 #[test]
 fn a_strategy_is_recommended_only_if_it_stops_no_vm() {
     let advice = |plan: &Plan| {
-        let actions =
-            headroom_analysis::advice::recommend_actions(plan, Effort::THOROUGH).unwrap().actions;
+        let actions = test_support::advice::next_actions(plan, Effort::THOROUGH).unwrap().actions;
         assert!(!actions.is_empty());
         let mut texts = actions.iter().map(|action| action_sentences(action).join(" "));
         texts.find(|text| text.contains("placement-strategy"))

@@ -14,7 +14,6 @@ use crate::report::migration::rounded::{time, with_range};
 
 /// An input that is the same for all workloads.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Assumption {
     /// The name of the input.
     pub name: &'static str,

@@ -40,7 +40,6 @@ pub enum LineKind {
 
 /// One answer below the headline.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Line {
     /// What it is about.
     pub kind: LineKind,
