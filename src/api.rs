@@ -92,7 +92,7 @@ pub enum Section {
     Moves,
     /// Recommended actions, purchases, growth and readiness checks.
     Advice,
-    /// Each vendor's admission rule, compared with the proved result.
+    /// The admission rules of the plan's platform, compared with the proved result.
     VendorRules,
     /// The drain of each host, and the schedule that patches all hosts.
     Schedule,

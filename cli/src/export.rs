@@ -43,7 +43,7 @@ Charts (SVG):
   year                 The yearly downtime for each HA method
   growth               The free capacity by month
   frontier             The combinations of two VM sizes that fit
-  rules                Each vendor's admission rule beside the proved capacity
+  rules                The platform's admission rules beside the proved capacity
 
 For an independent check that the VMs cannot fit (docs/reference/export.md):
   formula              The constraints, as inequalities (OPB)

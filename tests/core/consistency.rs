@@ -333,7 +333,9 @@ fn false_promises(plan: &Plan) -> Vec<String> {
     let stops_on_host_failures = stops_at_target && cluster.failure_unit == FailureUnit::Host;
     check(
         !(stops_on_host_failures
-            && rules::compare(plan, assessment.capacity_only()).iter().any(is_confirmed_pass)),
+            && rules::compare(plan, assessment.capacity_only(), rules::RULES)
+                .iter()
+                .any(is_confirmed_pass)),
         "a vendor rule's false pass is rated correct",
     );
     for topic in ["hosts", "growth", "frontier"] {

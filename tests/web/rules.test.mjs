@@ -1,4 +1,4 @@
-// The Vendor rules view, with the example on which the rules disagree most, and the Storage view.
+// The Vendor rules view, and the Storage view.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { accessibilityProblems, chooseFromMenu, launchBrowser, openDetails, openField, openPage, openView, partOf, servePage } from './harness.mjs';
@@ -24,40 +24,37 @@ async function tolerate(page, failures) {
   await field.blur();
 }
 
-test('the rules accept zero, one or two failures of the same cluster, and each shows its calculation', async (t) => {
+test('only the rules of the plan\'s platform are shown, each with its calculation', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   await openExample(page, 'Zero, one or two failures?');
   const two = await assessments(page, 'Proved for capacity only: the cluster survives the failure of any 2 hosts');
-  assert.equal(two['SCVMM cluster reserve'], 'yes | 2 | yes | correct');
-  assert.equal(two['VMM 2008 cluster reserve'], 'no | 1 | yes | too strict');
-  assert.equal(two['vSphere HA slots'], 'no | 0 | yes | too strict');
-  assert.equal(two['XenServer and XCP-ng HA planner'], 'yes | 2 | yes | correct');
-  assert.equal(two['Windows Failover Clustering without SCVMM'], 'none | – | yes | no answer');
+  assert.deepEqual(two, {
+    'SCVMM cluster reserve': 'yes | 2 | yes | correct',
+    'Windows Failover Clustering without SCVMM': 'none | – | yes | no answer',
+  });
 
-  const row = page.locator('tr', { has: page.getByText('vSphere HA slots', { exact: true }) }).first();
+  const row = page.locator('tr.has-more', { has: page.getByText('SCVMM cluster reserve', { exact: true }) });
   const why = row.locator('xpath=following-sibling::tr[1]');
   assert.equal(await why.locator('table').first().isVisible(), false);
   await openDetails(why);
   const text = await why.innerText();
-  for (const part of [/Restarts: \S+ on /, /8 GiB/, /Assumptions: 1\. /, /a “yes” is reliable/, /Source: VMware/]) {
+  for (const part of [/8 GiB/, /Assumptions: 1\. /, /a “yes” is reliable/, /Source: Microsoft/]) {
     assert.match(text, part);
   }
 
   // Each color has one word.
   const byFailures = page.locator('tr.has-more');
   const words = async (tone) => [...new Set(await byFailures.locator(`.status.${tone}`).allTextContents())];
-  assert.deepEqual([await words('ok'), await words('tight')], [['correct'], ['too strict']]);
+  assert.deepEqual([await words('ok'), await words('tight')], [['correct'], []]);
   assert.deepEqual(await accessibilityProblems(page), []);
 
   await tolerate(page, 1);
   const one = await assessments(page, 'Proved for capacity only: the cluster survives the failure of any 1 host.');
   assert.equal(one['SCVMM cluster reserve'], 'yes | 2 | yes | correct');
-  assert.equal(one['VMM 2008 cluster reserve'], 'yes | 1 | yes | correct');
-  assert.equal(one['vSphere HA slots'], 'no | 0 | yes | too strict');
 
   await tolerate(page, 0);
   const none = await assessments(page, 'Proved for capacity only: every VM has a host.');
-  assert.equal(none['vSphere HA slots'], 'yes | 0 | yes | correct');
+  assert.equal(none['SCVMM cluster reserve'], 'yes | 2 | yes | correct');
 
   await tolerate(page, 3);
   const three = await assessments(page, 'Proved for capacity only: the cluster does not always survive the failure of 3 hosts');

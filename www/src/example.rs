@@ -72,7 +72,7 @@ pub static EXAMPLES: [Example; 11] = [
     example!(
         "zero-one-or-two-failures",
         "Zero, one or two failures?",
-        "Four hosts on which the vendors' admission rules disagree"
+        "Four hosts whose admission rule gives another answer on each platform"
     ),
     example!(
         "ten-workloads-on-one-server",

@@ -107,7 +107,7 @@ pub struct Arguments {
     /// Show fixes, headroom and growth; with --details, all further advice
     #[arg(long, help_heading = SECTIONS)]
     advice: bool,
-    /// Compare each vendor's admission rule with the proved capacity
+    /// Compare the platform's admission rules with the proved capacity
     #[arg(long, help_heading = SECTIONS)]
     rules: bool,
     /// Assess the same hosts and VMs on every other platform (text only)

@@ -140,13 +140,7 @@ fn finish_preview(draft: Draft) -> Preview {
 /// maintenance).
 pub fn add_slot_comparison(outcome: &mut TextSection, reported: &ReportedSlots) {
     let analysis = Analysis::for_plan(&reported.plan).with_brief_extras();
-    let (Some(assessment), comparisons) =
-        (analysis.overview().map(|overview| overview.assessment()), analysis.vendor_rules())
-    else {
-        return;
-    };
-    let Some(slots) = comparisons.iter().find(|comparison| comparison.rule.key == "vsphere-slots")
-    else {
+    let (Some(overview), Some(slots)) = (analysis.overview(), analysis.vsphere_slots()) else {
         return;
     };
     let computed_level = match slots.answer.largest {
@@ -158,7 +152,7 @@ pub fn add_slot_comparison(outcome: &mut TextSection, reported: &ReportedSlots) 
         ["Cluster", "vCenter", "Headroom, same rule"],
         [vec![reported.cluster.clone(), reported.figures.clone(), computed_level]],
     );
-    let tables = calculation_tables(&assessment.cluster, slots);
+    let tables = calculation_tables(&overview.assessment().cluster, &slots);
     let details = tables.into_iter().map(Block::Table).collect();
     let blocks = [Block::Table(table), Block::details("Slot calculation for this plan", details)];
     let position = reported.position.min(outcome.blocks.len());

@@ -1,7 +1,7 @@
 //! Helpers to evaluate vendor rules and read their values.
 
 use crate::full::assess_fully;
-use headroom_analysis::rules::{Agreement, RuleComparison, RuleOptions, RuleVerdict, compare_with};
+use headroom_analysis::rules::{Agreement, RULES, Rule, RuleVerdict, compare};
 use headroom_document::document;
 use headroom_model::model::{Plan, VmMemory};
 use headroom_model::settings::Effort;
@@ -20,17 +20,15 @@ pub struct RuleOutput {
     pub lines: Vec<String>,
 }
 
-/// Evaluates the rule with this key, using the documented defaults.
-pub fn evaluate_rule(plan: &Plan, key: &str) -> RuleOutput {
-    evaluate_rule_with(plan, key, RuleOptions::default())
+/// The rule with this key.
+pub fn rule(key: &str) -> &'static Rule {
+    RULES.into_iter().find(|rule| rule.key == key).unwrap()
 }
 
-/// Evaluates the rule with this key.
-pub fn evaluate_rule_with(plan: &Plan, key: &str, options: RuleOptions) -> RuleOutput {
+/// Evaluates the rule with this key, whatever the plan's platform.
+pub fn evaluate_rule(plan: &Plan, key: &str) -> RuleOutput {
     let assessment = assess_fully(plan, Effort::THOROUGH).assessment.unwrap();
-    let comparisons = compare_with(plan, assessment.capacity_only(), options);
-    let comparison: &RuleComparison =
-        comparisons.iter().find(|comparison| comparison.rule.key == key).unwrap();
+    let comparison = &compare(plan, assessment.capacity_only(), [rule(key)])[0];
     let tables = calculation_tables(&assessment.cluster, comparison);
     let rows = tables.iter().flat_map(|table| &table.rows);
     RuleOutput {

@@ -56,7 +56,7 @@ use crate::outage::availability::{self, Year};
 use crate::outage::service::{self, ServiceAnswer};
 use crate::outage::{self, Timeline};
 use crate::readiness::{self, Finding};
-use crate::rules::{self, RuleComparison};
+use crate::rules::{self, Rule, RuleComparison};
 use crate::what_if::{self, WhatIf};
 use overview::Overview;
 use second_plan::ConditionalPlan;
@@ -310,11 +310,19 @@ impl<'a> Analysis<'a> {
         self.cached::<Vec<_>>("readiness", &self.results.readiness, compute)
     }
 
-    /// Each vendor's admission rule, compared with the proved result.
+    /// The admission rules of the plan's platform, compared with the proved result.
     pub fn vendor_rules(&self) -> &[RuleComparison] {
-        let compute = |overview: Overview| rules::compare(&self.plan, overview.capacity_levels());
+        let own_rules = Rule::of_platform(self.plan.platform);
+        let compute =
+            |overview: Overview| rules::compare(&self.plan, overview.capacity_levels(), own_rules);
         let compute = || self.overview().map(compute).unwrap_or_default();
         self.cached::<Vec<_>>("vendor_rules", &self.results.vendor_rules, compute)
+    }
+
+    /// vSphere's slot policy compared with the proved result, whatever the plan's platform.
+    pub fn vsphere_slots(&self) -> Option<RuleComparison> {
+        rules::compare(&self.plan, self.overview()?.capacity_levels(), [&rules::VSPHERE_SLOTS])
+            .pop()
     }
 
     /// The recommended actions. While they are searched, `progress` receives the list so far.

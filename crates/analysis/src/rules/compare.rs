@@ -15,7 +15,7 @@ use headroom_solver::survival::{self, Cause, FailingSet, FailureOutcome, Health,
 
 use crate::rules::judgment::{Agreement, Proof, judge, max_accepted_failures};
 use crate::rules::rule_view::{max_failed_hosts, target_host_failures};
-use crate::rules::{RULES, Rule, RuleAnswer, RuleOptions, RuleView};
+use crate::rules::{Rule, RuleAnswer, RuleView};
 
 /// A rule's answer compared with the proved one.
 #[derive(Debug, Clone)]
@@ -26,6 +26,8 @@ pub struct RuleComparison {
     pub answer: RuleAnswer,
     /// The proved verdict on the plan's failure target.
     pub proved: Verdict,
+    /// The most host failures that the rule accepts. A "yes" without a number accepts the target.
+    pub accepted: Option<u32>,
     /// The proved bounds on the number of host failures that are survived.
     pub proof: Proof,
     /// Whether the two agree.
@@ -60,45 +62,16 @@ impl RuleComparison {
     }
 }
 
-/// Every rule compared with the proved answer, those of the plan's platform first.
-///
-/// ```
-/// use headroom_analysis::rules::compare;
-/// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
-/// # use headroom::units::Memory;
-/// // Three hosts of 64 GiB, twelve VMs of 8 GiB.
-/// let mut plan = Plan::empty("Branch office", PlatformId::Proxmox);
-/// plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("node", Memory::from_gib(64), 16) });
-/// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
-/// # use headroom_assess::assess::assess;
-/// # use headroom::settings::Effort;
-/// let assessment = assess(&plan, Effort::THOROUGH).map_err(|_| "the plan has errors")?;
-/// // Every wrong rule has an explanation.
-/// for compared in compare(&plan, assessment.capacity_only()) {
-///     assert_eq!(compared.is_wrong(), compared.why.is_some(), "{}", compared.rule.name);
-/// }
-/// # Ok::<(), &str>(())
-/// ```
-pub fn compare(plan: &Plan, by_capacity: CapacityOnly) -> Vec<RuleComparison> {
-    compare_with(plan, by_capacity, RuleOptions::default())
-}
-
-/// Like [`compare`], with custom rule options.
-pub fn compare_with(
+/// Compares each of `rules` with the proved answer.
+pub fn compare(
     plan: &Plan,
     by_capacity: CapacityOnly,
-    options: RuleOptions,
+    rules: impl IntoIterator<Item = &'static Rule>,
 ) -> Vec<RuleComparison> {
     let assessment = by_capacity.assessment;
-    let view = RuleView::new(plan, &assessment.cluster, &assessment.placement, options);
+    let view = RuleView::new(plan, &assessment.cluster, &assessment.placement);
     let target = target_host_failures(&assessment.cluster);
-    let (platform_rules, other_rules): (Vec<&Rule>, Vec<&Rule>) =
-        RULES.into_iter().partition(|rule| rule.applies_to(plan));
-    let rule_answers: Vec<(&Rule, RuleAnswer)> = platform_rules
-        .into_iter()
-        .chain(other_rules)
-        .map(|rule| (rule, rule.answer(&view)))
-        .collect();
+    let rule_answers = Vec::from_iter(rules.into_iter().map(|rule| (rule, rule.answer(&view))));
     let claims =
         rule_answers.iter().filter_map(|(_, answer)| max_accepted_failures(answer, target));
     let proved = ProvedLimits::new(by_capacity, claims.max());
@@ -120,6 +93,7 @@ pub fn compare_with(
             };
             RuleComparison {
                 rule,
+                accepted: max_accepted_failures(&answer, target),
                 answer,
                 proved: proved.verdict,
                 proof: proved.proof,
@@ -233,7 +207,7 @@ fn refuted_for_all_placements(
     Some((hosts, Discrepancy::OverlooksAny(failures, refutation)))
 }
 
-/// Caches failure outcomes, because several rules name the same hosts.
+/// Caches failure outcomes, because the rules of a platform often name the same hosts.
 struct RejectionCache<'a> {
     assessment: &'a Assessment,
     entries: Vec<(Vec<HostIndex>, Discrepancy)>,

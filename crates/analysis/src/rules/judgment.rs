@@ -45,34 +45,6 @@ impl Proof {
     }
 }
 
-/// Whether a rule that was evaluated for `target` accepts the failure of `hosts` hosts. `None` if
-/// its answer does not cover that number.
-pub fn accepts_failures(answer: &RuleAnswer, target: u32, hosts: u32) -> Option<bool> {
-    if max_accepted_failures(answer, target).is_some_and(|max_accepted| hosts <= max_accepted) {
-        return Some(true);
-    }
-    let has_max_failures = answer.largest.is_some();
-    let is_rejected = match answer.says {
-        RuleVerdict::Yes => has_max_failures,
-        // Without a number, a “no” applies to the target and to more failures.
-        RuleVerdict::No => has_max_failures || hosts >= target,
-        RuleVerdict::NotApplicable(_) | RuleVerdict::Nothing(_) => false,
-    };
-    is_rejected.then_some(false)
-}
-
-/// Judges a result of [`accepts_failures`] for exactly `hosts` failed hosts. Use it to compare one
-/// failure count at a time, and [`judge`] for the answer as a whole.
-pub fn judge_acceptance(accepts: Option<bool>, proof: Proof, hosts: u32) -> Agreement {
-    match accepts {
-        None => Agreement::Silent,
-        Some(true) if proof.refutes(hosts) => Agreement::YesThoughNo,
-        Some(false) if proof.survives(hosts) => Agreement::NoThoughYes,
-        Some(_) if proof.survives(hosts) || proof.refutes(hosts) => Agreement::Right,
-        Some(_) => Agreement::Undecided,
-    }
-}
-
 /// The largest number of failed hosts that a rule accepts. A rule that gives no number accepts only the target.
 pub(super) fn max_accepted_failures(answer: &RuleAnswer, target: u32) -> Option<u32> {
     match answer.says {
@@ -83,7 +55,7 @@ pub(super) fn max_accepted_failures(answer: &RuleAnswer, target: u32) -> Option<
 }
 
 /// Judges an answer as a whole: its verdict on `target` failed hosts, and the largest number of
-/// failures that it accepts. Use [`judge_acceptance`] for a single failure count.
+/// failures that it accepts.
 pub fn judge(answer: &RuleAnswer, proof: Proof, target: u32) -> Agreement {
     let is_survived = |hosts: u32| proof.survives(hosts);
     let is_refuted = |hosts: u32| proof.refutes(hosts);

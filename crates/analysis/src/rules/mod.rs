@@ -1,13 +1,12 @@
 //! The admission control rules of the vendors, evaluated on the plan.
 //!
-//! Each platform has its own rule for how many hosts can fail, based on slots, totals, reserves or a greedy plan.
-//! Each rule has a file here with its assumptions, guarantee and source. All are computed on the same data as the
-//! proved answer ([`compare()`]).
+//! Most platforms have their own rule for how many hosts can fail, based on slots, totals, reserves or a greedy plan.
+//! Each rule has a file here with its assumptions, guarantee and source. It is computed with its documented defaults,
+//! on the same data as the proved answer ([`compare()`]).
 //!
 //! Rules count single hosts ([`target_host_failures`]) and use the tested placement. Most check only memory, none follows
 //! anti-affinity, and only Ganeti's read possible owners.
 
-mod aggregate;
 mod compare;
 mod ganeti_drbd;
 mod ganeti_global;
@@ -15,7 +14,6 @@ pub mod judgment;
 mod no_admission;
 mod nutanix;
 pub mod power_off;
-mod proxmox_tools;
 mod rule_view;
 pub mod scvmm;
 mod scvmm_tables;
@@ -27,13 +25,14 @@ mod vsphere_slots;
 mod xapi;
 pub mod xapi_plan;
 
-pub use compare::{Discrepancy, RuleComparison, compare, compare_with};
-pub use judgment::{Agreement, Proof, accepts_failures, judge, judge_acceptance};
+pub use compare::{Discrepancy, RuleComparison, compare};
+pub use judgment::{Agreement, Proof, judge};
 pub use rule_view::UNLIMITED;
 pub use rule_view::{RuleView, target_host_failures};
+pub(crate) use vsphere_slots::RULE as VSPHERE_SLOTS;
 
-use headroom_model::model::{Plan, PlatformId};
-use headroom_model::units::{Megahertz, Memory, Percent};
+use headroom_model::model::PlatformId;
+use headroom_model::units::{Megahertz, Percent};
 use headroom_solver::cluster::{Dimension, HostIndex};
 
 /// A vendor's rule.
@@ -43,7 +42,7 @@ pub struct Rule {
     pub key: &'static str,
     /// The display name.
     pub name: &'static str,
-    /// The platforms that use the rule. Empty for a generic calculation.
+    /// The platforms that use the rule.
     pub platforms: &'static [PlatformId],
     /// The rule's assumptions.
     pub assumptions: &'static [&'static str],
@@ -142,42 +141,11 @@ pub enum Value {
     Holds(bool),
 }
 
-/// Rule parameters that are not part of a plan. The defaults are those that the vendors document.
-#[derive(Debug, Clone, Copy, PartialEq)]
-pub struct RuleOptions {
-    /// The maximum CPU of a vSphere slot (`das.slotcpuinmhz`).
-    pub slot_cpu_cap: Option<Megahertz>,
-    /// The maximum memory of a vSphere slot (`das.slotmeminmb`).
-    pub slot_memory_cap: Option<Memory>,
-    /// CPU of a VM without a reservation (`das.vmcpuminmhz`): 32 MHz since vSphere 5.0.
-    pub least_cpu: Megahertz,
-    /// Memory of a VM without a reservation (`das.vmmemoryminmb`), without overhead.
-    pub least_memory: Memory,
-    /// The share that vSphere's percentage policy reserves. `None` means failures / hosts.
-    pub reserved: Option<Percent>,
-    /// Performance degradation that VMs tolerate: 100% never warns.
-    pub degradation: Percent,
-    /// The memory that SCVMM adds to each VM. `None` means the plan's fixed overhead, or else 64
-    /// MB.
-    pub scvmm_overhead: Option<Memory>,
-}
-
-impl Default for RuleOptions {
-    fn default() -> RuleOptions {
-        RuleOptions {
-            slot_cpu_cap: None,
-            slot_memory_cap: None,
-            least_cpu: Megahertz::new(32),
-            least_memory: Memory::ZERO,
-            reserved: None,
-            degradation: Percent::HUNDRED,
-            scvmm_overhead: None,
-        }
-    }
-}
+/// The CPU of a vSphere VM without a reservation (`das.vmcpuminmhz`), since vSphere 5.0.
+const MIN_VSPHERE_CPU: Megahertz = Megahertz::new(32);
 
 /// Every rule, in the order in which they are shown.
-pub static RULES: [&Rule; 17] = [
+pub static RULES: [&Rule; 11] = [
     &scvmm::RULE,
     &vmm_2008::RULE,
     &no_admission::FAILOVER_CLUSTERING,
@@ -189,23 +157,12 @@ pub static RULES: [&Rule; 17] = [
     &ganeti_global::RULE,
     &ganeti_drbd::RULE,
     &nutanix::RULE,
-    &no_admission::PROXMOX,
-    &proxmox_tools::PROXCENTER,
-    &proxmox_tools::PEGAPROX,
-    &no_admission::PACEMAKER,
-    &aggregate::RULE,
-    &aggregate::MEAN_HOST,
 ];
 
 impl Rule {
-    /// The rule with this key.
-    pub fn from_key(key: &str) -> Option<&'static Rule> {
-        RULES.into_iter().find(|rule| rule.key == key)
-    }
-
-    /// Whether the plan's platform uses this rule.
-    pub fn applies_to(&self, plan: &Plan) -> bool {
-        self.platforms.contains(&plan.platform)
+    /// The rules that a platform uses.
+    pub fn of_platform(platform: PlatformId) -> impl Iterator<Item = &'static Rule> {
+        RULES.into_iter().filter(move |rule| rule.platforms.contains(&platform))
     }
 
     /// Evaluates the rule.

@@ -8,7 +8,7 @@ use headroom_solver::cluster::{Cluster, Dimension, FailureUnit, HostIndex, Place
 use headroom_solver::survival::Sets;
 use headroom_solver::survival::quorum::unit_sizes;
 
-use crate::rules::{RuleOptions, Value};
+use crate::rules::Value;
 
 /// A cluster with a placement, as rules read it.
 #[derive(Debug)]
@@ -16,7 +16,6 @@ pub struct RuleView<'a> {
     pub(super) plan: &'a Plan,
     pub(super) policy: EffectivePolicy,
     pub(super) cluster: &'a Cluster,
-    pub(super) options: RuleOptions,
     /// The hosts in service. A host's *position* is its index in this list, and indexes all
     /// per-host vectors.
     pub(super) hosts: Vec<HostIndex>,
@@ -50,12 +49,7 @@ pub(super) fn max_failed_hosts(cluster: &Cluster, failures: u32) -> u32 {
 
 impl<'a> RuleView<'a> {
     /// Groups the VMs of a placement by host.
-    pub fn new(
-        plan: &'a Plan,
-        cluster: &'a Cluster,
-        placement: &Placement,
-        options: RuleOptions,
-    ) -> RuleView<'a> {
+    pub fn new(plan: &'a Plan, cluster: &'a Cluster, placement: &Placement) -> RuleView<'a> {
         let hosts: Vec<HostIndex> = cluster.hosts_in_service().collect();
         let mut position_of = vec![usize::MAX; cluster.hosts.len()];
         for (position, host) in hosts.iter().enumerate() {
@@ -65,7 +59,6 @@ impl<'a> RuleView<'a> {
             plan,
             policy: EffectivePolicy::from_plan(plan),
             cluster,
-            options,
             running: vec![Vec::new(); hosts.len()],
             stopped: vec![Vec::new(); hosts.len()],
             host_units: (0..hosts.len() as u32).map(host_unit).collect(),

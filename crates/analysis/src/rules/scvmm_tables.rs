@@ -28,9 +28,9 @@ pub(super) struct HostMemory {
 
 impl HostMemory {
     pub(super) fn new(view: &RuleView) -> HostMemory {
-        let overhead = match (view.options.scvmm_overhead, view.policy.vm_overhead.value) {
-            (Some(overhead), _) | (None, VmOverhead::Fixed(overhead)) => overhead,
-            (None, VmOverhead::Formula) => DEFAULT_OVERHEAD,
+        let overhead = match view.policy.vm_overhead.value {
+            VmOverhead::Fixed(overhead) => overhead,
+            VmOverhead::Formula => DEFAULT_OVERHEAD,
         };
         let mut policy: EffectivePolicy = view.policy;
         policy.dynamic_memory.value = DynamicMemoryCount::Assigned;

@@ -4,14 +4,13 @@
 //! failures. It never blocks, and at the default p = 100% it never warns. Source: vSphere
 //! Availability 8.0.
 //!
-//! Invariant: neither answer is a proof, because the rule compares only totals of memory in use. At
-//! p = 100% it gives no answer instead of a “yes”.
+//! The rule therefore gives no answer, and shows only the lowest tolerance without a warning.
 
 use headroom_model::units::Percent;
 use headroom_solver::cluster::Dimension;
 use headroom_solver::cluster::sizing::running_memory;
 
-use crate::rules::rule_view::{kib, largest_positions, sum_without_largest};
+use crate::rules::rule_view::{kib, sum_without_largest};
 use crate::rules::{
     Guarantee, Rule, RuleAnswer, RuleVerdict, RuleView, VSPHERE, Value, ValueTable,
 };
@@ -24,9 +23,9 @@ pub static RULE: Rule = Rule {
     assumptions: &[
         "VMs count with their memory in use, or with all their memory if that is unknown.",
         "VMs can be split freely across the remaining hosts.",
-        "The default tolerance of 100% never warns. With a lower one, no warning counts as “yes”.",
+        "The default tolerance of 100% never warns. vSphere warns if it is below the tolerance needed.",
     ],
-    guarantee: Guarantee::Neither,
+    guarantee: Guarantee::Silent,
     source: "VMware vSphere Availability 8.0, performance degradation",
     needs_placement: false,
     answer,
@@ -40,46 +39,19 @@ fn answer(view: &RuleView) -> RuleAnswer {
     let vms = view.cluster.vms.iter().filter(|vm| vm.unit.is_some());
     let used = vms.map(|vm| in_use[vm.group]).fold(0, i64::saturating_add);
     let capacity = view.capacities(Dimension::Memory);
-    // In hundredths of a percent.
-    let tolerance = view.options.degradation.hundredths().min(10_000);
-    let has_no_warning = |failures: u32, tolerance: u64| {
-        let reduced = i128::from(used) * i128::from(10_000 - tolerance);
-        reduced <= i128::from(sum_without_largest(&capacity, failures)) * 10_000
-    };
     let amount = |kib| Value::Amount(Dimension::Memory, kib);
     let remaining = sum_without_largest(&capacity, view.failures);
     let shortfall = i128::from(used.saturating_sub(remaining).max(0));
     let needed_tolerance = (shortfall as u128 * 10_000).div_ceil(used.max(1) as u128);
     let table = ValueTable {
         caption: "Usage and remaining capacity",
-        heads: &[
-            "Memory in use",
-            "Left after the failures",
-            "Tolerated",
-            "Tolerance needed",
-            "No warning",
-        ],
+        heads: &["Memory in use", "Left after the failures", "Tolerance needed"],
         rows: vec![vec![
             amount(used),
             amount(remaining),
-            Value::Percent(Percent::from_hundredths(tolerance)),
             Value::Percent(Percent::from_hundredths(needed_tolerance as u64)),
-            Value::Holds(has_no_warning(view.failures, tolerance)),
         ]],
     };
-    let answer = match tolerance {
-        10_000 => RuleAnswer::new(RuleVerdict::Nothing(
-            "At its default of 100%, this setting never warns.",
-        )),
-        _ => RuleAnswer::with_max_failures(
-            has_no_warning(view.failures, tolerance),
-            view,
-            |failures| has_no_warning(failures, tolerance),
-        ),
-    };
-    RuleAnswer {
-        loss: view.hosts_at(&largest_positions(&capacity, view.failures)),
-        figures: vec![table],
-        ..answer
-    }
+    let verdict = RuleVerdict::Nothing("At its default of 100%, this setting never warns.");
+    RuleAnswer { figures: vec![table], ..RuleAnswer::new(verdict) }
 }

@@ -14,7 +14,7 @@ use headroom_solver::cluster::sizing::{reservation_surcharge, vm_overhead};
 
 use crate::rules::rule_view::{kib, largest_positions, total};
 use crate::rules::{
-    Guarantee, Rule, RuleAnswer, RuleVerdict, RuleView, VSPHERE, Value, ValueTable,
+    Guarantee, MIN_VSPHERE_CPU, Rule, RuleAnswer, RuleVerdict, RuleView, VSPHERE, Value, ValueTable,
 };
 
 /// Cluster resource percentage.
@@ -25,7 +25,7 @@ pub static RULE: Rule = Rule {
     assumptions: &[
         "VMs count with their reservations, which are at least 32 MHz and the memory overhead.",
         "VMs can be split freely across the remaining hosts.",
-        "The reserved percentage is failures divided by hosts, unless it is set.",
+        "The reserved percentage is failures divided by hosts, which is the default.",
         "No VM reserves more than it needs, and every VM restarts.",
     ],
     guarantee: Guarantee::NeverNoWrongly,
@@ -67,10 +67,7 @@ fn answer(view: &RuleView) -> RuleAnswer {
         ));
     }
     let hosts = view.hosts.len() as u64;
-    let reserve_fraction = |failures: u32| match view.options.reserved {
-        Some(reserved) => (reserved.hundredths(), 10_000),
-        None => (u64::from(failures).min(hosts), hosts),
-    };
+    let reserve_fraction = |failures: u32| (u64::from(failures).min(hosts), hosts);
     let passes = |failures| {
         let (numerator, denominator) = reserve_fraction(failures);
         resources.iter().all(|resource| resource.meets_reserve(numerator, denominator))
@@ -88,10 +85,7 @@ fn answer(view: &RuleView) -> RuleAnswer {
             Value::Holds(resource.meets_reserve(numerator, denominator)),
         ]
     });
-    let answer = RuleAnswer::with_max_failures(passes(view.failures), view, passes);
     RuleAnswer {
-        // A fixed percentage implies no number of hosts.
-        largest: answer.largest.filter(|_| view.options.reserved.is_none()),
         loss: view.hosts_at(&largest_positions(&view.capacities(Dimension::Memory), view.failures)),
         figures: vec![ValueTable {
             caption: "Failover capacity",
@@ -106,16 +100,15 @@ fn answer(view: &RuleView) -> RuleAnswer {
             ],
             rows: rows.collect(),
         }],
-        ..answer
+        ..RuleAnswer::with_max_failures(passes(view.failures), view, passes)
     }
 }
 
 fn resource_totals(view: &RuleView) -> [ResourceTotals; 2] {
-    let options = &view.options;
     let cpu =
-        |vm: &VmGroup| vm.cpu_reservation.max(options.least_cpu).mhz().min(u32::MAX.into()) as i64;
+        |vm: &VmGroup| vm.cpu_reservation.max(MIN_VSPHERE_CPU).mhz().min(u32::MAX.into()) as i64;
     let memory = |vm: &VmGroup| {
-        let reserved = vm.memory_reservation.max(options.least_memory);
+        let reserved = vm.memory_reservation;
         let overhead = vm_overhead(view.plan, &view.policy, vm);
         let overcommit_correction = reservation_surcharge(&view.policy, reserved);
         kib(reserved.plus(overhead).plus(overcommit_correction))

@@ -1,7 +1,7 @@
 //! The vSphere HA slot policy. Every VM needs a slot on the remaining hosts.
 //!
 //! A slot consists of the largest CPU reservation (at least 32 MHz) and the largest memory
-//! reservation with overhead. Both can be capped, and a VM above the cap needs several slots. A
+//! reservation with overhead. By default, neither is capped. A
 //! host has min(⌊CPU / slot CPU⌋, ⌊memory / slot memory⌋) slots. The current failover capacity is
 //! the largest k for which enough slots remain without the k hosts that have the most.
 //!
@@ -14,7 +14,9 @@ use headroom_solver::cluster::sizing::vm_overhead;
 use headroom_solver::cluster::{Dimension, VmIndex};
 
 use crate::rules::rule_view::{kib, largest_positions, slot_count, sum_without_largest, total};
-use crate::rules::{Guarantee, Rule, RuleAnswer, RuleView, VSPHERE, Value, ValueTable};
+use crate::rules::{
+    Guarantee, MIN_VSPHERE_CPU, Rule, RuleAnswer, RuleView, VSPHERE, Value, ValueTable,
+};
 
 /// Slot policy.
 pub static RULE: Rule = Rule {
@@ -24,9 +26,8 @@ pub static RULE: Rule = Rule {
     assumptions: &[
         "VMs count with their reservations, which are at least 32 MHz and the memory overhead.",
         "VMs reserve everything that they need. With lower reservations, the slot policy is too optimistic.",
-        "Each slot is as large as the largest reservation.",
+        "Each slot is as large as the largest reservation, so the slot size has no cap.",
         "VMs without HA need no slot, but their reservations reduce their host's capacity.",
-        "If the slot size is capped, the slots that a large VM needs are free on a single host.",
     ],
     guarantee: Guarantee::NeverYesWrongly,
     source: "VMware vSphere Availability 6.0.1, pages 23 to 26",
@@ -42,8 +43,6 @@ struct Slots {
     per_host: Vec<i64>,
     /// How many slots the VMs of each host need.
     used: Vec<i64>,
-    /// How many slots the largest VM needs.
-    max_per_vm: i64,
 }
 
 fn answer(view: &RuleView) -> RuleAnswer {
@@ -73,27 +72,14 @@ struct SlotResource<'a> {
 }
 
 impl<'a> SlotResource<'a> {
-    fn new(view: &'a RuleView<'a>, reservations: Vec<i64>, cap: Option<i64>) -> Self {
+    fn new(view: &'a RuleView<'a>, reservations: Vec<i64>) -> Self {
         let reserved = protected_vms(view).map(|vm| view.vm_amount(&reservations, vm));
-        let largest = reserved.max().unwrap_or(0);
-        SlotResource {
-            view,
-            reservations,
-            slot_size: cap.map_or(largest, |cap| largest.min(cap.max(1))),
-        }
+        let slot_size = reserved.max().unwrap_or(0);
+        SlotResource { view, reservations, slot_size }
     }
 
     fn reservation(&self, vm: VmIndex) -> i64 {
         self.view.vm_amount(&self.reservations, vm)
-    }
-
-    /// The slots that a VM needs.
-    fn vm_slots(&self, vm: VmIndex) -> i64 {
-        if self.slot_size > 0 {
-            (self.reservation(vm) + self.slot_size - 1) / self.slot_size
-        } else {
-            0
-        }
     }
 
     /// The slots of each host, after the reservations of its VMs without HA.
@@ -108,25 +94,19 @@ impl<'a> SlotResource<'a> {
 
 impl Slots {
     fn new(view: &RuleView) -> Slots {
-        let options = &view.options;
         let cpu_reservations = view.by_group(|vm| {
-            let reserved = vm.cpu_reservation.max(options.least_cpu);
-            reserved.mhz().min(u32::MAX.into()) as i64
+            vm.cpu_reservation.max(MIN_VSPHERE_CPU).mhz().min(u32::MAX.into()) as i64
         });
         let memory_reservations = view.by_group(|vm| {
-            let reserved = vm.memory_reservation.max(options.least_memory);
-            kib(reserved.plus(vm_overhead(view.plan, &view.policy, vm)))
+            kib(vm.memory_reservation.plus(vm_overhead(view.plan, &view.policy, vm)))
         });
-        let cpu_cap = options.slot_cpu_cap.map(|cap| cap.mhz().min(u32::MAX.into()) as i64);
-        let cpu = SlotResource::new(view, cpu_reservations, cpu_cap);
-        let memory = SlotResource::new(view, memory_reservations, options.slot_memory_cap.map(kib));
-        let slots_of = |vm| cpu.vm_slots(vm).max(memory.vm_slots(vm)).max(1);
+        let cpu = SlotResource::new(view, cpu_reservations);
+        let memory = SlotResource::new(view, memory_reservations);
         let by_cpu = cpu.host_slots(view.capacities(Dimension::Megahertz));
         let by_memory = memory.host_slots(view.reservable_memory());
         Slots {
             per_host: by_cpu.zip(by_memory).map(|(a, b)| a.min(b)).collect(),
-            used: view.sum_per_host(|vm| if view.restarts(vm) { slots_of(vm) } else { 0 }),
-            max_per_vm: protected_vms(view).map(slots_of).max().unwrap_or(0),
+            used: view.sum_per_host(|vm| view.restarts(vm).into()),
             cpu: cpu.slot_size,
             memory: memory.slot_size,
         }
@@ -135,11 +115,10 @@ impl Slots {
     fn size_table(&self) -> ValueTable {
         ValueTable {
             caption: "Slot",
-            heads: &["CPU", "Memory", "Slots of the largest VM"],
+            heads: &["CPU", "Memory"],
             rows: vec![vec![
                 Value::Amount(Dimension::Megahertz, self.cpu),
                 Value::Amount(Dimension::Memory, self.memory),
-                Value::Count(self.max_per_vm.max(0) as u64),
             ]],
         }
     }
@@ -154,23 +133,18 @@ impl Slots {
         }
     }
 
-    /// The slots that remain without these hosts. The policy counts scattered slots even if a VM needs several on
-    /// one host.
+    /// The slots that remain without these hosts.
     fn totals_table(&self, failed: &[usize]) -> ValueTable {
         let survivors = (0..self.per_host.len()).filter(|index| !failed.contains(index));
-        let slots =
-            survivors.clone().map(|index| self.per_host[index]).fold(0, i64::saturating_add);
+        let slots = survivors.map(|index| self.per_host[index]).fold(0, i64::saturating_add);
         let used = total(&self.used);
-        let max_free_on_one_host =
-            survivors.map(|index| self.per_host[index] - self.used[index]).max().unwrap_or(0);
         ValueTable {
             caption: "Slots after the failures",
-            heads: &["Slots left", "Needed", "Available", "Most available on one host"],
+            heads: &["Slots left", "Needed", "Available"],
             rows: vec![vec![
                 Value::Count(slots.max(0) as u64),
                 Value::Count(used.max(0) as u64),
                 Value::Count((slots - used).max(0) as u64),
-                Value::Count(max_free_on_one_host.max(0) as u64),
             ]],
         }
     }

@@ -38,7 +38,9 @@ use headroom_text::chart::hosts::hosts;
 use headroom_text::report::advice::describe;
 use headroom_text::report::blocks::{Block, TextSection};
 use headroom_text::report::tolerance::ToleranceText;
-use headroom_text::report::{levels, migration, operations, pairs, restarts, summary, title};
+use headroom_text::report::{
+    levels, migration, operations, pairs, restarts, rules, summary, title,
+};
 use serde::Serialize;
 
 use headroom_document::document;
@@ -86,14 +88,13 @@ pub const KINDS: [(&str, &str); 22] = [
 
 /// The charts that come from an advice topic, as `(export kind, topic, chart index within the
 /// topic)`.
-const TOPIC_CHARTS: [(&str, &str, usize); 7] = [
+const TOPIC_CHARTS: [(&str, &str, usize); 6] = [
     ("night", "night", 0),
     ("drain", "night", 1),
     ("outage", "outage", 0),
     ("year", "year", 0),
     ("growth", "growth", 0),
     ("frontier", "frontier", 0),
-    ("rules", "rules", 0),
 ];
 
 /// Exports a file. Returns `None` for an unknown kind, for a plan with errors (except for `plan` and `report`), or
@@ -242,6 +243,7 @@ fn standalone_chart(kind: &str, overview: Overview) -> Option<Drawing> {
         }
 
         "pairs" => (plan.host_count() <= MAX_HOSTS).then(|| pairs::Matrix::new(overview).drawing()),
+        "rules" => Some(rules::chart(plan, assessment, overview.analysis().vendor_rules())),
         "times" => migration::downtime_chart(plan, &assessment.migration),
         _ => {
             let workload = migration::typical_workload(plan);

@@ -23,7 +23,7 @@ pub struct Options {
     pub moves: bool,
     /// Whether to include recommended actions, purchases and growth. This takes many more assessments.
     pub advice: bool,
-    /// Whether to compare each vendor's admission rule with the proved result.
+    /// Whether to compare the admission rules of the plan's platform with the proved result.
     pub rules: bool,
     /// Whether to schedule host drains and the maintenance window.
     pub schedule: bool,

@@ -5,12 +5,11 @@
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::rules::{Agreement, RuleComparison, RuleVerdict, target_host_failures};
 use headroom_assess::assess::Assessment;
-use headroom_model::model::Plan;
 use headroom_text::report::blocks::{Row, Table};
 use headroom_text::report::rules::{calculation_tables, headline, why};
 use serde::Serialize;
 
-/// Each vendor's admission rule, compared with the proved result.
+/// The admission rules of the plan's platform, compared with the proved result.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -21,7 +20,7 @@ pub struct Rules {
     pub hosts: u32,
     /// The result in one sentence.
     pub headline: String,
-    /// The rules at their documented defaults, with the plan's platform first.
+    /// The rules at their documented defaults. Empty if Headroom models none for the platform.
     pub rules: Vec<RuleResult>,
 }
 
@@ -34,7 +33,7 @@ pub struct RuleResult {
     pub key: &'static str,
     /// The rule's name for display.
     pub name: &'static str,
-    /// Whether the plan's platform uses this rule.
+    /// Always true, because only the rules of the plan's platform are listed.
     pub of_this_platform: bool,
     /// `yes`, `no`, `notApplicable`, or `nothing` if the rule does not cover failures.
     pub says: &'static str,
@@ -68,24 +67,24 @@ pub struct FigureTable {
 }
 
 impl Rules {
-    /// Evaluates every vendor rule with its documented defaults.
+    /// Evaluates the platform's rules with their documented defaults.
     pub(super) fn new(overview: Overview) -> Rules {
         let (plan, assessment) = (overview.plan(), overview.assessment());
         let comparisons = overview.analysis().vendor_rules();
         Rules {
             failures: assessment.cluster.failures,
             hosts: target_host_failures(&assessment.cluster),
-            headline: headline(overview.capacity_levels(), comparisons),
+            headline: headline(plan, overview.capacity_levels(), comparisons),
             rules: comparisons
                 .iter()
-                .map(|comparison| RuleResult::new(plan, assessment, comparison))
+                .map(|comparison| RuleResult::new(assessment, comparison))
                 .collect(),
         }
     }
 }
 
 impl RuleResult {
-    fn new(plan: &Plan, assessment: &Assessment, comparison: &RuleComparison) -> RuleResult {
+    fn new(assessment: &Assessment, comparison: &RuleComparison) -> RuleResult {
         let rule = comparison.rule;
         let table = |table: Table| FigureTable {
             caption: table.caption,
@@ -95,7 +94,7 @@ impl RuleResult {
         RuleResult {
             key: rule.key,
             name: rule.name,
-            of_this_platform: rule.applies_to(plan),
+            of_this_platform: true,
             says: match comparison.answer.says {
                 RuleVerdict::Yes => "yes",
                 RuleVerdict::No => "no",

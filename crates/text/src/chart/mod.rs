@@ -4,7 +4,6 @@
 //! [`crate::report`]. `docs/development/extending.md` explains how to add a chart.
 
 pub mod bars;
-pub mod cells;
 pub mod curves;
 pub mod frontier;
 pub mod hosts;

@@ -1,14 +1,10 @@
-//! Text that compares the vendors' admission rules with the proved answer.
+//! Text that compares the admission rules of the plan's platform with the proved answer.
 //!
 //! A rule's answer has its verdict for the target (`says`), the most host failures that it accepts
 //! (`largest`), and its intermediate results (`figures`). An `Agreement` names the rule's answer
 //! first and the proved one second, so `NoThoughYes` is too strict and `YesThoughNo` is dangerous.
 //!
 //! `assessment.ground` models quorum (`Cause::Votes`) and storage (`Cause::Data`).
-
-mod matrix;
-
-pub use matrix::by_failures;
 
 use headroom_analysis::rules::{
     Agreement, Discrepancy, Rule, RuleComparison, RuleVerdict, UNLIMITED, Value, ValueTable,
@@ -20,6 +16,7 @@ use headroom_assess::assess::checks::describe_effect;
 use headroom_assess::assess::checks::words::failed_clause;
 use headroom_model::base::Status;
 use headroom_model::base::words::{are, counted, list};
+use headroom_model::model::Plan;
 use headroom_model::units::{Memory, count};
 use headroom_solver::cluster::{Cluster, Dimension};
 use headroom_solver::survival::{Cause, FailureOutcome, Verdict};
@@ -28,6 +25,7 @@ use super::blocks::{Block, Cell, Details, Row, Table, TextSection};
 use super::levels::worst_set;
 use super::reason::refutation_reason;
 use super::storage::unavailability_reason;
+use crate::chart::drawing::{self, Drawing, Tone, legend, scale_to_axis};
 use crate::report::words::{exact_memory, vm_name};
 use crate::report::{FailureModel, failure};
 
@@ -36,23 +34,86 @@ pub const COLUMNS: [&str; 5] = ["Rule", "Answer", "Failures accepted", "Proved",
 
 /// How the rules are compared.
 pub(crate) const METHOD: [&str; 3] = [
-    "All rules are computed for the same hosts, reserves and VMs, with their documented defaults.",
-    "They check capacity and count single hosts. They ignore quorum, anti-affinity and GPU partitions.",
-    "Only ProxCenter checks storage (Ceph copies). Only Ganeti reads possible owners, to locate a VM's disks.",
+    "Each rule is computed for the plan's hosts, reserves and VMs, with its documented defaults.",
+    "The rules check capacity and count single hosts. They ignore quorum, storage, anti-affinity and GPU partitions.",
+    "They also ignore possible owners, except that Ganeti reads them to locate a VM's disks.",
 ];
 
+/// The height of a bar, in pixels.
+const BAR_HEIGHT: f64 = 20.0;
+/// The width of a bar for no failures, so that its color is visible.
+const MIN_BAR_WIDTH: f64 = 8.0;
+
 /// The comparison, with each rule's calculation in its row details.
-pub fn rules(by_capacity: CapacityOnly, compared: &[RuleComparison]) -> TextSection {
+pub fn rules(plan: &Plan, by_capacity: CapacityOnly, compared: &[RuleComparison]) -> TextSection {
+    let headline = headline(plan, by_capacity, compared);
+    if compared.is_empty() {
+        return TextSection::new(headline, []);
+    }
     let assessment = by_capacity.assessment;
-    let chart = matrix::chart(assessment, compared).map(Block::Picture);
-    let mut blocks: Vec<Block> = chart.into_iter().collect();
+    let mut blocks = vec![Block::Picture(chart(plan, assessment, compared))];
     blocks.push(Block::Table(comparison(assessment, compared)));
     blocks.extend(domains(&assessment.cluster).map(Block::Note));
     blocks.push(Block::Details(Details {
         summary: "How the rules are compared".to_owned(),
         blocks: METHOD.map(|note| Block::Note(note.to_owned())).into(),
     }));
-    TextSection { headline: headline(by_capacity, compared), blocks }
+    TextSection { headline, blocks }
+}
+
+/// A bar for the host failures that are proved to be survived, and one for those that each rule
+/// accepts. For a platform without a rule, it has only a caption.
+pub fn chart(plan: &Plan, assessment: &Assessment, compared: &[RuleComparison]) -> Drawing {
+    let title = "Vendor rules".to_owned();
+    let Some(first) = compared.first() else {
+        return Drawing { title, caption: no_rule(plan), rows: Vec::new(), legend: Vec::new() };
+    };
+    let hosts = assessment.cluster.hosts.len() as u32;
+    let survived = first.proof.survived.map(|survived| survived.min(hosts));
+    let longest = compared.iter().map(|result| result.accepted).chain([survived]).flatten().max();
+    let bar = |name: &str, failures: Option<u32>, tone: Tone, label: &str| {
+        let amount = failures.map(|failures| counted(failures.into(), "host", "hosts"));
+        let value = format!("{}, {label}", amount.as_deref().unwrap_or("none"));
+        let width = scale_to_axis(failures.unwrap_or(0).into(), longest.unwrap_or(0).max(1).into());
+        let mut row = drawing::Row::new(name, &value, BAR_HEIGHT);
+        row.bar(tone, 0.0, width.max(MIN_BAR_WIDTH), value);
+        row
+    };
+    let rules = compared.iter().filter_map(|result| {
+        let tone = match result.agreement {
+            Agreement::Right => Tone::Good,
+            Agreement::NoThoughYes => Tone::Strict,
+            Agreement::YesThoughNo => Tone::Bad,
+            Agreement::Undecided => Tone::Open,
+            Agreement::Silent => return None,
+        };
+        Some(bar(result.rule.name, result.accepted, tone, judgement(result.agreement).0))
+    });
+    Drawing {
+        title,
+        caption:
+            "The bars show how many hosts may fail. A rule is too strict if it rejects a target \
+                  that the cluster survives, and dangerous if it accepts failures that the cluster \
+                  does not. This compares capacity alone, with ideal restarts."
+                .to_owned(),
+        rows: [bar("Survived", survived, Tone::Free, "proved")].into_iter().chain(rules).collect(),
+        legend: legend([
+            (Tone::Good, "correct"),
+            (Tone::Strict, "too strict"),
+            (Tone::Bad, "dangerous"),
+            (Tone::Open, "undecided"),
+        ]),
+    }
+}
+
+/// States that the plan's platform has no rule to compare.
+fn no_rule(plan: &Plan) -> String {
+    let name = plan.platform_facts().name;
+    if plan.platform.is_managed_kvm() {
+        format!("Headroom does not model the admission rules of {name}.")
+    } else {
+        format!("{name} has no admission control, so there is no rule to compare.")
+    }
 }
 
 /// A note on how rules are evaluated if fault domains fail. `None` if each failure affects a single
@@ -71,9 +132,9 @@ pub fn domains(cluster: &Cluster) -> Option<String> {
 }
 
 /// The proved result, and how many rules agree with it.
-pub fn headline(by_capacity: CapacityOnly, compared: &[RuleComparison]) -> String {
+pub fn headline(plan: &Plan, by_capacity: CapacityOnly, compared: &[RuleComparison]) -> String {
     let Some(first) = compared.first() else {
-        return String::new();
+        return no_rule(plan);
     };
     let names_with = |agreement: Agreement| -> Vec<String> {
         let matching = compared.iter().filter(|result| result.agreement == agreement);

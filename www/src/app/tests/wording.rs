@@ -95,5 +95,5 @@ fn views_name_their_subject() {
 fn answers_explain_their_charts() {
     let plan = example::plan();
     let html = render_topic(&plan, "rules");
-    assert!(html.contains("dangerous if it accepts one that the cluster does not"), "{html}");
+    assert!(html.contains("dangerous if it accepts failures that the cluster does not"), "{html}");
 }

@@ -1,8 +1,6 @@
 //! Tests of `rules::judgment`.
 
-use headroom_analysis::rules::judgment::{
-    Agreement, Proof, accepts_failures, judge, judge_acceptance,
-};
+use headroom_analysis::rules::judgment::{Agreement, Proof, judge};
 use headroom_analysis::rules::{RuleAnswer, RuleVerdict};
 
 /// Judges a rule that accepts up to `yes_up_to` failures. `proof` is `(survived, refuted)`.
@@ -67,22 +65,4 @@ fn wrong_yes_below_the_target_is_reported() {
     let proof = (Some(1), Some(2));
     assert_eq!(judge_counting_rule(Some(0), proof, 3), Agreement::Right);
     assert_eq!(judge_counting_rule(Some(2), proof, 3), Agreement::YesThoughNo);
-}
-
-#[test]
-fn judges_each_failure_count_independently() {
-    let proof = Proof { survived: Some(1), refuted: Some(2) };
-    let accepting_up_to =
-        |largest: u32| RuleAnswer { largest: Some(largest), ..RuleAnswer::new(RuleVerdict::Yes) };
-    let judge_at = |answer: &RuleAnswer, hosts: u32| {
-        judge_acceptance(accepts_failures(answer, 1, hosts), proof, hosts)
-    };
-    assert_eq!(judge_at(&accepting_up_to(1), 1), Agreement::Right);
-    assert_eq!(judge_at(&accepting_up_to(1), 2), Agreement::Right);
-    assert_eq!(judge_at(&accepting_up_to(3), 2), Agreement::YesThoughNo);
-    let no = RuleAnswer::new(RuleVerdict::No);
-    assert_eq!(judge_at(&no, 1), Agreement::NoThoughYes);
-    assert_eq!(judge_at(&no, 0), Agreement::Silent);
-    // The rule was evaluated for only one failure.
-    assert_eq!(judge_at(&RuleAnswer::new(RuleVerdict::Yes), 2), Agreement::Silent);
 }

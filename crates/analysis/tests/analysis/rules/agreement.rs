@@ -1,15 +1,21 @@
 //! The largest number of failures that a vendor rule accepts is compared with the proof, even if it
 //! exceeds the target.
 
+use headroom_analysis::analysis::Analysis;
 use headroom_analysis::rules::{Agreement, RuleVerdict, compare};
-use headroom_model::model::{QuorumRule, Witness};
+use headroom_model::model::{Plan, PlatformId, QuorumRule, Witness};
 use headroom_model::settings::Effort;
-use headroom_text::report;
+use headroom_text::report::advice::describe;
 
 use test_support::full::assess_fully;
-use test_support::rules::{all_reserved, evaluate_rule, tolerating};
-use test_support::simple::{assessment, simple_plan};
+use test_support::rules::{all_reserved, evaluate_rule, rule, tolerating};
+use test_support::simple::simple_plan;
 use test_support::wording;
+
+fn vsphere_headline(plan: &Plan) -> String {
+    let plan = Plan { platform: PlatformId::Vsphere8, ..plan.clone() };
+    describe(&Analysis::new(&plan, Effort::THOROUGH), "rules").unwrap().headline
+}
 
 /// Four 10 GiB hosts with two 6 GiB VMs survive two failures, but not three. Without reservations,
 /// slots are practically unlimited and vSphere accepts three. That counts as wrong even if the
@@ -27,12 +33,7 @@ fn flags_a_wrong_acceptance_beyond_the_target() {
     let reserved = evaluate_rule(&all_reserved(&plan), "vsphere-slots");
     assert_eq!(reserved.max_failures, Some(2));
     assert_eq!(reserved.agreement, Agreement::Right);
-    let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
-    let text = report::rules::rules(
-        assessment.capacity_only(),
-        &compare(&plan, assessment.capacity_only()),
-    );
-    wording::record(&text.headline);
+    wording::record(&vsphere_headline(&plan));
 }
 
 /// There are too many failure sets to enumerate, so a bound that applies to every placement refutes
@@ -41,9 +42,7 @@ fn flags_a_wrong_acceptance_beyond_the_target() {
 fn bounds_refute_failure_counts_too_large_to_enumerate() {
     let plan = simple_plan(&[10; 40], &[(6, 0), (6, 1), (6, 2), (6, 3)]);
     let assessment = assess_fully(&plan, Effort::INTERACTIVE).assessment.unwrap();
-    let comparisons = compare(&plan, assessment.capacity_only());
-    let slots = comparisons.iter().find(|comparison| comparison.rule.key == "vsphere-slots");
-    let slots = slots.unwrap();
+    let slots = &compare(&plan, assessment.capacity_only(), [rule("vsphere-slots")])[0];
     assert_eq!(slots.answer.largest, Some(39));
     assert_eq!(slots.agreement, Agreement::YesThoughNo);
 }
@@ -59,11 +58,7 @@ fn comparison_accounts_for_quorum() {
     assert_eq!((result.verdict, result.max_failures), (RuleVerdict::Yes, Some(1)));
     assert_eq!(result.agreement, Agreement::YesThoughNo);
     wording::record(&result.explanation);
-    let assessed = assessment(&plan);
-    let text =
-        report::rules::rules(assessed.capacity_only(), &compare(&plan, assessed.capacity_only()));
-    wording::record(&text.headline);
-    wording::record(&text.headline);
+    wording::record(&vsphere_headline(&plan));
     // With a disk witness, two of three votes remain.
     plan.policy.witness = Some(Witness::Disk);
     let result = evaluate_rule(&all_reserved(&plan), "vsphere-slots");

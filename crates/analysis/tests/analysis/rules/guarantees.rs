@@ -6,18 +6,15 @@
 //! guarantee, the smallest counterexample is tested instead. `HEADROOM_RULE_CASES` sets the number
 //! of clusters.
 
-use headroom_analysis::rules::{
-    Agreement, Guarantee, RULES, Rule, RuleOptions, RuleVerdict, RuleView,
-};
+use headroom_analysis::rules::{Agreement, Guarantee, RULES, Rule, RuleVerdict, RuleView};
 use headroom_model::model::{AfterFailure, FailureUnit, Plan, Shed};
 use headroom_model::settings::Effort;
-use headroom_model::units::Percent;
 use headroom_solver::cluster::Placement;
 use headroom_solver::survival::{PlacementState, Verdict, level};
 use headroom_solver::validate;
 
 use test_support::oracle::{Case, Random};
-use test_support::rules::{all_reserved, evaluate_rule, evaluate_rule_with, tolerating};
+use test_support::rules::{all_reserved, evaluate_rule, tolerating};
 use test_support::simple::simple_plan;
 
 fn case_count() -> u64 {
@@ -84,7 +81,7 @@ fn check_guarantees(total: u64) -> Statistics {
         stats.feasible_clusters += 1;
         let failures = cluster.failures.min(cluster.hosts.len() as u32);
         let proved = level(&state, failures, Effort::THOROUGH).verdict;
-        let view = RuleView::new(&plan, &cluster, &placement, RuleOptions::default());
+        let view = RuleView::new(&plan, &cluster, &placement);
         let all_restart = plan.vms.iter().all(|vm| vm.restarts());
         for (rule, tally) in RULES.into_iter().zip(&mut stats.tallies) {
             let rule_verdict = rule.answer(&view).says;
@@ -169,7 +166,7 @@ fn acceptance_for_hosts_covers_fault_domains() {
         }
         let failures = cluster.failures.min(cluster.failure_units.len() as u32);
         let proved = level(&state, failures, Effort::THOROUGH).verdict;
-        let view = RuleView::new(&plan, &cluster, &placement, RuleOptions::default());
+        let view = RuleView::new(&plan, &cluster, &placement);
         for rule in RULES
             .into_iter()
             .filter(|rule| rule.guarantee == Guarantee::NeverYesWrongly && covers_all_vms(rule))
@@ -203,9 +200,9 @@ fn ganeti_never_accepts_unsafe_drbd_clusters() {
         if level(&state, 0, Effort::THOROUGH).verdict != Verdict::Survives {
             continue;
         }
-        let view = RuleView::new(&plan, &cluster, &placement, RuleOptions::default());
+        let view = RuleView::new(&plan, &cluster, &placement);
         for key in ["ganeti-drbd", "ganeti-global"] {
-            if Rule::from_key(key).unwrap().answer(&view).says == RuleVerdict::Yes {
+            if test_support::rules::rule(key).answer(&view).says == RuleVerdict::Yes {
                 accepted += 1;
                 let verdict = level(&state, 1, Effort::THOROUGH).verdict;
                 assert_eq!(verdict, Verdict::Survives, "{key}, seed {seed}");
@@ -226,8 +223,7 @@ type SmallCluster = (&'static [u64], &'static [(u64, usize)]);
 fn assert_agreement(agreement: Agreement, rules: &[&str], (hosts, vms): SmallCluster) {
     let plan = all_reserved(&simple_plan(hosts, vms));
     for rule in rules {
-        let no_degradation = RuleOptions { degradation: Percent::new(0), ..RuleOptions::default() };
-        let result = evaluate_rule_with(&plan, rule, no_degradation);
+        let result = evaluate_rule(&plan, rule);
         assert_eq!(result.agreement, agreement, "{rule}");
         assert!(!result.explanation.is_empty(), "{rule}");
     }
@@ -238,10 +234,8 @@ fn smallest_wrongly_accepted_clusters() {
     let wrongly_accepts = |rules: &[&str], cluster: SmallCluster| {
         assert_agreement(Agreement::YesThoughNo, rules, cluster)
     };
-    // 2 GiB remain for the 2 GiB VM, but they are split across two hosts.
-    wrongly_accepts(&["aggregate", "vsphere-degradation"], (&[2, 1, 1], &[(2, 0)]));
     // Half of the 4 GiB is free, but the large host is more than half of the cluster.
-    wrongly_accepts(&["node-count", "vsphere-percentage"], (&[3, 1], &[(2, 0)]));
+    wrongly_accepts(&["vsphere-percentage"], (&[3, 1], &[(2, 0)]));
     // The empty host is too small.
     wrongly_accepts(&["vsphere-failover-hosts"], (&[2, 1], &[(2, 0)]));
     // The rule fails only h0, the first of the largest hosts, whose VM fits on h2. The two 2 GiB
@@ -278,14 +272,12 @@ fn rejection_is_correct_if_a_restart_order_strands_a_vm() {
     }
 }
 
-/// Rules based on totals reject the cluster because of a VM that would not restart anyway.
+/// A rule based on totals rejects the cluster because of a VM that would not restart anyway.
 #[test]
 fn totals_include_unprotected_vms() {
     let mut plan = all_reserved(&simple_plan(&[2, 1], &[(2, 0)]));
     plan.vms[0].highly_available = false;
-    for rule in ["aggregate", "node-count", "vsphere-percentage"] {
-        assert_eq!(evaluate_rule(&plan, rule).agreement, Agreement::NoThoughYes, "{rule}");
-    }
+    assert_eq!(evaluate_rule(&plan, "vsphere-percentage").agreement, Agreement::NoThoughYes);
 }
 
 /// The slot and percentage policies protect only reservations, so they accept VMs that have none.
@@ -302,7 +294,7 @@ fn without_reservations_vsphere_guards_nothing() {
 fn rules_ignore_possible_owners() {
     let mut plan = all_reserved(&simple_plan(&[8; 3], &[(2, 0), (2, 1)]));
     plan.vms[0].possible_owners = vec!["h0".to_owned()];
-    for rule in ["scvmm", "vmm-2008", "vsphere-slots", "xapi", "nutanix", "aggregate"] {
+    for rule in ["scvmm", "vmm-2008", "vsphere-slots", "xapi", "nutanix"] {
         assert_eq!(evaluate_rule(&plan, rule).agreement, Agreement::YesThoughNo, "{rule}");
     }
 }

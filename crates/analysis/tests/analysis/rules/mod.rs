@@ -4,7 +4,6 @@
 //! cluster, and `NoThoughYes` that it rejects a safe one. Strings such as `"C | 1 | 1"` are
 //! expected rows of the rule's report tables.
 
-mod aggregate;
 mod agreement;
 mod ganeti_drbd;
 mod ganeti_global;
@@ -13,23 +12,23 @@ mod no_admission;
 mod nutanix;
 mod power_off;
 mod scvmm;
-mod simulators;
 mod vmm_2008;
 mod vsphere_degradation;
 mod vsphere_failover_hosts;
 mod vsphere_percentage;
 mod vsphere_slots;
 
-use headroom_analysis::rules::{Agreement, RULES, RuleVerdict, compare, target_host_failures};
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::rules::{Agreement, RULES, RuleVerdict, target_host_failures};
 use headroom_model::model::{
     FailureUnit, HostGroup, HostState, Plan, PlatformId, VmGroup, WitnessPlace,
 };
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
+use headroom_output::export::from_analysis;
 use headroom_solver::validate::check;
-use headroom_text::report;
+use headroom_text::report::advice::describe;
 
-use test_support::full::assess_fully;
 use test_support::rules::{all_reserved, evaluate_rule, read_plan_file, tolerating};
 use test_support::simple::simple_plan;
 use test_support::wording;
@@ -109,11 +108,36 @@ fn greedy_rules_reject_a_feasible_cluster() {
 }
 
 #[test]
-fn every_platform_has_a_rule_of_its_own() {
-    for platform in PlatformId::all().filter(|id| !id.is_managed_kvm()) {
-        let rule_count =
-            RULES.iter().filter(|rule| rule.applies_to(&Plan::empty("", platform))).count();
-        assert!(rule_count > 0, "{platform:?}");
+fn a_plan_shows_only_the_rules_of_its_platform() {
+    let vsphere =
+        ["vsphere-slots", "vsphere-percentage", "vsphere-failover-hosts", "vsphere-degradation"];
+    for (platform, expected) in [
+        (PlatformId::HyperV2008R2, &["vmm-2008", "wsfc"][..]),
+        (PlatformId::HyperV2022, &["scvmm", "wsfc"]),
+        (PlatformId::Vsphere8, &vsphere),
+        (PlatformId::XcpNg, &["xapi"]),
+        (PlatformId::NutanixAhv, &["nutanix"]),
+        (PlatformId::Ganeti, &["ganeti-global", "ganeti-drbd"]),
+    ] {
+        let plan = Plan { platform, ..four_hosts() };
+        let analysis = Analysis::new(&plan, Effort::QUICK);
+        let keys = Vec::from_iter(analysis.vendor_rules().iter().map(|result| result.rule.key));
+        assert_eq!(keys, expected, "{platform:?}");
+    }
+}
+
+#[test]
+fn a_platform_without_a_rule_gets_one_sentence() {
+    for (platform, phrase) in [
+        (PlatformId::Proxmox, "has no admission control"),
+        (PlatformId::KvmPacemaker, "has no admission control"),
+        (PlatformId::KubeVirt, "does not model"),
+    ] {
+        let plan = Plan { platform, ..four_hosts() };
+        let analysis = Analysis::new(&plan, Effort::QUICK);
+        let text = describe(&analysis, "rules").unwrap();
+        assert!(text.headline.contains(phrase) && text.blocks.is_empty(), "{text:?}");
+        assert!(from_analysis(&analysis, "rules").unwrap().text.contains(phrase), "{platform:?}");
     }
 }
 
@@ -125,6 +149,7 @@ fn every_rule_has_a_unique_key_assumptions_and_source() {
     assert_eq!(keys.len(), RULES.len());
     for rule in RULES {
         assert!(!rule.assumptions.is_empty() && !rule.source.is_empty(), "{}", rule.key);
+        assert!(!rule.platforms.is_empty(), "no platform uses {}", rule.key);
     }
 }
 
@@ -140,7 +165,7 @@ fn fault_domain_counts_as_its_number_of_hosts() {
     for (host, rack) in plan.hosts.iter_mut().zip(["r1", "r1", "r2", "r2"]) {
         host.fault_domain = Some(rack.to_owned());
     }
-    for rule in ["xapi", "aggregate"] {
+    for rule in ["xapi", "scvmm"] {
         let result = evaluate_rule(&all_reserved(&plan), rule);
         assert_eq!((result.verdict, result.max_failures), (RuleVerdict::No, Some(1)), "{rule}");
         assert_eq!(result.agreement, Agreement::NoThoughYes, "{rule}");
@@ -149,12 +174,7 @@ fn fault_domain_counts_as_its_number_of_hosts() {
     // Two racks contain all four hosts. Three racks map to more hosts than exist.
     let cluster = |failures| check(&tolerating(&plan, failures)).cluster.unwrap();
     assert_eq!([0, 1, 2, 3].map(|k| target_host_failures(&cluster(k))), [0, 2, 4, 5]);
-    let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
-    let text = report::rules::rules(
-        assessment.capacity_only(),
-        &compare(&plan, assessment.capacity_only()),
-    );
-    wording::record_advice(&text);
+    wording::record_advice(&describe(&Analysis::new(&plan, Effort::THOROUGH), "rules").unwrap());
 }
 
 /// A cluster without VMs survives any failure that leaves a host. One with a VM that fits no host

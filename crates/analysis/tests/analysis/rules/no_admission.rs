@@ -1,4 +1,4 @@
-//! Platforms that admit every VM.
+//! Failover Clustering without SCVMM admits every VM.
 
 use headroom_analysis::rules::Agreement;
 
@@ -9,9 +9,7 @@ use test_support::wording;
 #[test]
 fn reports_absence_of_admission_control() {
     let _wording = wording::snapshot!();
-    for rule in ["wsfc", "proxmox", "pacemaker"] {
-        let result = evaluate_rule(&simple_plan(&[8, 8], &[(4, 0)]), rule);
-        assert_eq!(result.agreement, Agreement::Silent);
-        wording::record(&result.explanation);
-    }
+    let result = evaluate_rule(&simple_plan(&[8, 8], &[(4, 0)]), "wsfc");
+    assert_eq!(result.agreement, Agreement::Silent);
+    wording::record(&result.explanation);
 }

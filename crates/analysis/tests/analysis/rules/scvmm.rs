@@ -6,11 +6,12 @@
 //! - Hosts: name, available memory, used slots, memory of HA VMs, largest VM.
 //! - Checks: name, failed hosts, largest VM, needed, available, passes.
 
-use headroom_analysis::rules::{Agreement, RuleOptions, RuleVerdict};
+use headroom_analysis::rules::{Agreement, RuleVerdict};
+use headroom_model::model::VmOverhead;
 use headroom_model::units::Memory;
 
 use super::four_hosts;
-use test_support::rules::{evaluate_rule, evaluate_rule_with, read_plan_file, tolerating};
+use test_support::rules::{evaluate_rule, read_plan_file, tolerating};
 use test_support::simple::simple_plan;
 use test_support::wording;
 
@@ -68,9 +69,9 @@ fn one_failure_passes_every_check_of_scvmm() {
 /// needs 16.25 − 4.0625 = 12.1875 GiB, and C and D have 2.8125 + 8.75 = 11.5625 GiB.
 #[test]
 fn scvmm_adds_64_mb_to_each_vm() {
-    let options =
-        RuleOptions { scvmm_overhead: Some(Memory::from_mib(64)), ..RuleOptions::default() };
-    let result = evaluate_rule_with(&four_hosts(), "scvmm", options);
+    let mut plan = four_hosts();
+    plan.policy.vm_overhead = Some(VmOverhead::Formula);
+    let result = evaluate_rule(&plan, "scvmm");
     assert_eq!((result.verdict, result.max_failures), (RuleVerdict::No, Some(1)));
     // The table rounds to three decimal places.
     result.assert_lines(&["proof-full | A and B | 4.063 GiB | 12.188 GiB | 11.563 GiB | no"]);
@@ -80,9 +81,9 @@ fn scvmm_adds_64_mb_to_each_vm() {
 /// largest VM and would pass with 0 ≤ 0, so this needs a special case.
 #[test]
 fn proof_check_fails_if_a_lone_vm_fits_nowhere() {
-    let plan = read_plan_file("tests/scenarios/ganeti-shared-n1-failure/plan.json");
-    let options = RuleOptions { scvmm_overhead: Some(Memory::ZERO), ..RuleOptions::default() };
-    let result = evaluate_rule_with(&plan, "scvmm", options);
+    let mut plan = read_plan_file("tests/scenarios/ganeti-shared-n1-failure/plan.json");
+    plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
+    let result = evaluate_rule(&plan, "scvmm");
     assert_eq!((result.verdict, result.agreement), (RuleVerdict::No, Agreement::Right));
     result.assert_lines(&["proof-full | C | 2.93 GiB | 0 GiB | 0 GiB | no"]);
 }

@@ -1,23 +1,31 @@
 //! The cluster resource percentage policy of vSphere HA, including the example from VMware's guide.
 
-use headroom_analysis::rules::{RuleOptions, RuleVerdict};
-use headroom_model::units::Percent;
+use headroom_analysis::rules::{Agreement, RuleVerdict};
 
 use super::vsphere_guide_plan;
-use test_support::rules::{evaluate_rule, evaluate_rule_with, tolerating};
+use test_support::rules::{all_reserved, evaluate_rule, tolerating};
 use test_support::simple::simple_plan;
 
-/// The VMs require 7 of 24 GHz and 6 of 21 GB, so 70.8% and 71.4% are free. After the 25% reserve,
-/// 45.8% and 46.4% remain. The table rounds down.
+/// The VMs require 7 of 24 GHz and 6 of 21 GB, so 70.8% and 71.4% are free. After the reserve of a
+/// third, 37.5% and 38.1% remain. The table rounds down.
 #[test]
 fn percentages_of_the_vsphere_guide() {
-    let options = RuleOptions { reserved: Some(Percent::new(25)), ..RuleOptions::default() };
-    let result = evaluate_rule_with(&vsphere_guide_plan(), "vsphere-percentage", options);
-    assert_eq!((result.verdict, result.max_failures), (RuleVerdict::Yes, None));
+    let result = evaluate_rule(&vsphere_guide_plan(), "vsphere-percentage");
+    assert_eq!((result.verdict, result.max_failures), (RuleVerdict::Yes, Some(2)));
     result.assert_lines(&[
-        "CPU | 7 GHz | 24 GHz | 70% | 25% | 45% | yes",
-        "memory | 6 GiB | 21 GiB | 71% | 25% | 46% | yes",
+        "CPU | 7 GHz | 24 GHz | 70% | 33.3% | 37% | yes",
+        "memory | 6 GiB | 21 GiB | 71% | 33.3% | 38% | yes",
     ]);
+}
+
+/// Four 10 GiB hosts run one 6 GiB VM each. No host has more than 4 GiB free, but 16 of 40 GiB are,
+/// and 40% exceeds the required 25%.
+#[test]
+fn totals_hide_fragmentation() {
+    let plan = all_reserved(&simple_plan(&[10; 4], &[(6, 0), (6, 1), (6, 2), (6, 3)]));
+    let result = evaluate_rule(&plan, "vsphere-percentage");
+    assert_eq!(result.agreement, Agreement::YesThoughNo);
+    result.assert_lines(&["memory | 24 GiB | 40 GiB | 40% | 25% | 15% | yes"]);
 }
 
 /// For example, 12 hosts reserve 8.33% for one failure, so about 92% may be used.

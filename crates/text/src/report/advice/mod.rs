@@ -134,9 +134,11 @@ pub fn describe(analysis: &Analysis, topic: &str) -> Option<TextSection> {
             (!purchases.is_empty()).then(|| hosts(FailureModel::from_plan(plan), purchases))
         }
         "runway" => describe_runway(analysis),
-        "rules" => {
-            Some(describe_rules(analysis.overview()?.capacity_levels(), analysis.vendor_rules()))
-        }
+        "rules" => Some(describe_rules(
+            plan,
+            analysis.overview()?.capacity_levels(),
+            analysis.vendor_rules(),
+        )),
         "platforms" => platforms(analysis, true),
         "frontier" => {
             let combinations = analysis.advice().frontier()?;

@@ -277,9 +277,9 @@ fn longest_migration(answer: &MigrationAnswer) -> String {
 
 /// The results of the platform's own admission rules, if it has any.
 fn native_rule_results(analysis: &Analysis) -> Option<String> {
-    let (plan, compared) = (analysis.plan(), analysis.vendor_rules());
-    let native = compared.iter().filter(|comparison| comparison.rule.applies_to(plan));
-    let results: Vec<String> = native
+    let results: Vec<String> = analysis
+        .vendor_rules()
+        .iter()
         .map(|comparison| {
             format!("{} ({})", comparison.rule.name, answer_text(comparison.answer.says))
         })
