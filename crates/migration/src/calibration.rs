@@ -161,11 +161,6 @@ impl LoggedMigration {
     }
 }
 
-/// Calibrates from logged migrations. The plan supplies VM sizes that the logs lack.
-pub fn learn(plan: &Plan, logged: &[LoggedMigration]) -> Calibration {
-    replay::check(plan, &screening::screen(plan, logged)).accepted
-}
-
 /// The values that the logs suggest, before the replay. The rate comes only from migrations that ran alone.
 fn candidates(plan: &Plan, logged: &[LoggedMigration]) -> Calibration {
     let alone = Vec::from_iter(logged.iter().filter(|entry| !entry.is_shared()).cloned());

@@ -29,11 +29,6 @@ const FRAME_OVERHEAD: u32 = 38;
 /// A VLAN tag.
 const VLAN_TAG: u32 = 4;
 
-/// The share of a link's bits that is TCP payload. Zero if the headers fill the packet.
-pub fn efficiency(mtu: u32) -> Percent {
-    Percent::from_hundredths((payload_factor(mtu, TCP_HEADERS, FRAME_OVERHEAD) * 1e4 + 0.5) as u64)
-}
-
 /// The share of a link's bits that is payload.
 pub(crate) fn efficiency_of(network: &EffectiveNetwork) -> Percent {
     Percent::from_hundredths((network_payload_factor(network) * 1e4 + 0.5) as u64)

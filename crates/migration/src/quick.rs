@@ -57,15 +57,6 @@ impl Quick {
         })
     }
 
-    /// This migration when `concurrency` migrations share the storage.
-    pub fn with_concurrency(self, concurrency: u32) -> Quick {
-        Quick {
-            write: self.write.saturating_mul(concurrency.max(1)),
-            read: self.read.saturating_mul(concurrency.max(1)),
-            ..self
-        }
-    }
-
     /// The downtime, which is the whole migration.
     pub fn downtime(&self) -> Duration {
         self.transfer().saturating_add(self.fixed)

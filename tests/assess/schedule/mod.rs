@@ -16,7 +16,7 @@ mod worked_examples;
 use headroom_analysis::analysis::Analysis;
 use headroom_assess::assess::Assessment;
 use headroom_assess::migration::schedule::{
-    HostSchedule, RollingUpdate, Schedule, drain_each_with, explain_waves, rolling_update,
+    HostSchedule, RollingUpdate, Schedule, drain_each_host, explain_waves, rolling_update,
 };
 use headroom_migration::{Environment, goodput};
 use headroom_model::model::{Plan, PlatformId};
@@ -45,7 +45,7 @@ pub(crate) fn schedule_update(plan: &Plan, assessment: &Assessment) -> RollingUp
 fn drain(plan: &Plan, assessment: &Assessment, host: u32) -> HostSchedule {
     let concurrency = schedule_update(plan, assessment).schedule.at_once;
     let Assessment { cluster, placement, .. } = assessment;
-    let drains = drain_each_with(plan, cluster, placement, (concurrency, &[]), Effort::INTERACTIVE);
+    let drains = drain_each_host(plan, cluster, placement, (concurrency, &[]), Effort::INTERACTIVE);
     drains.into_iter().find(|drain| drain.wave.hosts == [HostIndex(host)]).unwrap()
 }
 

@@ -8,7 +8,7 @@
 use std::time::Duration;
 
 use headroom_assess::migration::schedule::time_ranges::{self, ScheduleRanges};
-use headroom_assess::migration::schedule::{MoveKind, QuickReason, drain_each_with};
+use headroom_assess::migration::schedule::{MoveKind, QuickReason, drain_each_host};
 use headroom_migration::ranges::RangeSampler;
 use headroom_model::model::{Plan, PlatformId};
 use headroom_model::settings::Effort;
@@ -59,7 +59,7 @@ fn drain_ranges(plan: &Plan) -> Vec<ScheduleRanges> {
     let assessment = assessment(plan);
     let (cluster, placement) = (&assessment.cluster, &assessment.placement);
     let concurrency = schedule_update(plan, &assessment).schedule.at_once;
-    let drains = drain_each_with(plan, cluster, placement, (concurrency, &[]), Effort::INTERACTIVE);
+    let drains = drain_each_host(plan, cluster, placement, (concurrency, &[]), Effort::INTERACTIVE);
     time_ranges::drains(plan, cluster, placement, &drains)
 }
 
@@ -152,7 +152,7 @@ fn a_drain_does_not_depend_on_the_vms_of_other_hosts() {
     let update = schedule_update(&plan, &assessment);
     let concurrency = update.schedule.at_once;
     let drains =
-        drain_each_with(&plan, cluster, placement, (concurrency, &[]), Effort::INTERACTIVE);
+        drain_each_host(&plan, cluster, placement, (concurrency, &[]), Effort::INTERACTIVE);
     let per_host = time_ranges::drains(&plan, cluster, placement, &drains);
     assert!((per_host[0].total.low.as_secs_f64() / live.low.as_secs_f64() - 1.0).abs() < 1e-3);
     let emptying = time_ranges::drain_times(&update, &update_ranges(&plan).0, (&drains, &per_host));

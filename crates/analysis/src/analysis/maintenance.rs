@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use headroom_assess::assess::{Assessment, Basis};
 use headroom_assess::migration::schedule::time_ranges::{self, ScheduleRanges};
 use headroom_assess::migration::schedule::{
-    HostSchedule, RollingUpdate, ServiceOutage, drain_each_with, explain_waves, service_outages,
+    HostSchedule, RollingUpdate, ServiceOutage, drain_each_host, explain_waves, service_outages,
     survives_one_more,
 };
 use headroom_assess::scheduler::even_spread;
@@ -63,7 +63,7 @@ impl Maintenance {
                 effort,
             )
         });
-        let drains = drain_each_with(
+        let drains = drain_each_host(
             plan,
             cluster,
             placement,

@@ -322,7 +322,7 @@ impl Assessment {
     }
 
     /// The outcome when these hosts fail simultaneously with the given placement. Other hosts of
-    /// their fault domains stay up, unlike in [`Assessment::fail_unit_in`].
+    /// their fault domains stay up, unlike in [`Failures::evaluate_unit`].
     pub fn fail_in(
         &self,
         placement: &Placement,
@@ -354,21 +354,7 @@ impl Assessment {
     }
 
     /// The outcome when one failure unit fails: a host, or a fault domain with everything in it.
-    pub fn fail_unit_in(
-        &self,
-        placement: &Placement,
-        failure_unit: &FailureUnit,
-        effort: Effort,
-    ) -> FailureOutcome {
-        self.fail_unit_in_state(
-            &PlacementState::new(&self.cluster, placement),
-            placement,
-            failure_unit,
-            effort,
-        )
-    }
-
-    /// Like [`Assessment::fail_unit_in`], with a `state` that was already prepared for `placement`.
+    /// `state` must have been prepared for `placement`.
     fn fail_unit_in_state(
         &self,
         state: &PlacementState,

@@ -7,7 +7,6 @@ use super::problem::{Code, Severity};
 
 /// The general description of a problem code. A reported problem has the specific values.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Entry {
     /// The stable code.
     pub code: Code,

@@ -82,7 +82,6 @@ pub enum ResourceKind {
 
 /// A Pacemaker resource.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Resource {
     /// Its id. For a VM, the VM's name or id in the plan.
     pub name: String,

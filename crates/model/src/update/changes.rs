@@ -101,7 +101,6 @@ impl ChangeKind {
 
 /// One change, and everything that it applies to.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Change {
     /// What has happened.
     pub kind: ChangeKind,

@@ -241,38 +241,6 @@ pub struct HostSchedule {
     pub schedule: Schedule,
 }
 
-/// Plans the patching of every host in service. The VMs start from `placement` and return to it.
-///
-/// It patches one host at a time, unless the plan allows more. The tolerance of the waves covers capacity, quorum
-/// and storage. `Analysis::rolling_update` also runs the other checks.
-///
-/// ```
-/// use headroom_assess::migration::schedule::plan_rolling_update;
-/// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
-/// # use headroom::units::Memory;
-/// // Three hosts of 64 GiB, twelve VMs of 8 GiB.
-/// let mut plan = Plan::empty("Branch office", PlatformId::Proxmox);
-/// plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("node", Memory::from_gib(64), 16) });
-/// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
-/// # use headroom_assess::assess::assess;
-/// # use headroom::settings::Effort;
-/// let assessment = assess(&plan, Effort::THOROUGH).map_err(|_| "the plan has errors")?;
-/// let update = plan_rolling_update(&plan, &assessment.cluster, &assessment.placement, Effort::THOROUGH);
-/// // By default, hosts are patched one at a time.
-/// assert_eq!((update.waves.len(), update.hosts_at_once), (3, 1));
-/// # Ok::<(), &str>(())
-/// ```
-pub fn plan_rolling_update(
-    plan: &Plan,
-    cluster: &Cluster,
-    placement: &Placement,
-    effort: Effort,
-) -> RollingUpdate {
-    let max_wave_size = EffectiveOperations::from_plan(plan).hosts_at_once.value;
-    let update = rolling_update(plan, cluster, placement, max_wave_size, &|_, _, _| None, effort);
-    explain_waves(cluster, placement, update, effort)
-}
-
 /// Whether one more failure is proved survivable during every wave, with the schedule's placements.
 /// The cluster's failure unit may differ from the schedule's.
 pub fn survives_one_more(
@@ -293,33 +261,9 @@ fn patch_time(operations: &EffectiveOperations, case: &Case) -> Duration {
     case.time(UncertainInput::PatchTime, likely, !minutes.is_default())
 }
 
-/// Drains one host without moving its VMs back. `concurrency` is the number of concurrent
-/// migrations, as in the maintenance window.
-pub fn drain_host(
-    plan: &Plan,
-    cluster: &Cluster,
-    placement: &Placement,
-    (host, concurrency): (HostIndex, u32),
-    effort: Effort,
-) -> HostSchedule {
-    let planner = wave::WavePlanner::new(cluster, placement, effort);
-    let moves = move_model::MoveModel::from_plan(plan, cluster, &Case::LIKELY);
-    drain(&planner, &moves, Limits::from_plan(plan), single_wave(&planner, host), concurrency)
-}
-
-/// Drains each host in service independently. See [`drain_host`].
-pub fn drain_each(
-    plan: &Plan,
-    cluster: &Cluster,
-    placement: &Placement,
-    concurrency: u32,
-    effort: Effort,
-) -> Vec<HostSchedule> {
-    drain_each_with(plan, cluster, placement, (concurrency, &[]), effort)
-}
-
-/// Like [`drain_each`], but reuses the single-host waves among `planned_waves`.
-pub fn drain_each_with(
+/// Drains each host in service independently, without moving its VMs back. `concurrency` is the
+/// number of concurrent migrations. It reuses the single-host waves among `planned_waves`.
+pub fn drain_each_host(
     plan: &Plan,
     cluster: &Cluster,
     placement: &Placement,

@@ -171,12 +171,6 @@ impl Voting {
         }
     }
 
-    /// Whether quorum survives when the witness fails together with `hosts` hosts.
-    pub fn survives_without_witness(self, already_lost: LostVotes, hosts: u32) -> bool {
-        let newly_lost = LostVotes { hosts, witness: true };
-        self.survives(already_lost, newly_lost)
-    }
-
     /// The witness's votes after earlier failures.
     pub(crate) fn witness_votes_now(self, already_lost: LostVotes) -> u32 {
         match self.rule {

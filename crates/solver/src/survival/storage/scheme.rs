@@ -12,7 +12,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use headroom_model::base::sorting::inserted;
 use headroom_model::model::{Protection, StorageKind};
-use headroom_model::units::DiskSpace;
 
 use crate::cluster::Storage;
 
@@ -206,11 +205,6 @@ impl Scheme {
             }
         };
         Scheme { taken: self.taken * raw, written: self.written * logical * 2, ..self }
-    }
-
-    /// The raw space needed to store `written` data.
-    pub fn raw_space_for(&self, written: DiskSpace) -> DiskSpace {
-        written.mul_div(self.taken, self.written)
     }
 }
 

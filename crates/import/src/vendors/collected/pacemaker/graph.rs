@@ -94,9 +94,8 @@ impl<'a> ResourceGraph<'a> {
     }
 
     fn add(&mut self, id: &'a str, kind: ResourceKind, meta: &Attributes<'_>) -> usize {
-        let mut resource = Resource::default();
-        (resource.name, resource.kind) = (id.to_owned(), kind);
-        resource.priority = meta.score("priority").unwrap_or(0);
+        let priority = meta.score("priority").unwrap_or(0);
+        let resource = Resource { name: id.to_owned(), kind, priority, ..Resource::default() };
         self.ids.insert(id, vec![self.resources.len()]);
         self.resources.push(resource);
         self.resources.len() - 1
