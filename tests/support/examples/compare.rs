@@ -2,6 +2,7 @@
 //!
 //! Usage: `compare FOLDER OLD NEW [N]`, from the repository's root. With `N`, it runs every Nth case.
 //! `FOLDER` keeps the inputs and the results of `OLD`, so that later runs only start `NEW`.
+//! A difference in a status, the tolerated failures, the headroom or the fixes is marked as an answer.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
@@ -9,6 +10,7 @@ use std::{env, fs, io};
 
 use headroom_document::document;
 use headroom_model::model::Plan;
+use serde_json::Value;
 use test_support::samples::{collected, inventories, platforms};
 use test_support::{clusters, failing_checks, ordinary, sites, valid_plans};
 
@@ -16,7 +18,7 @@ use test_support::{clusters, failing_checks, ordinary, sites, valid_plans};
 const ALWAYS: [&str; 2] = ["assess", "assess --format json --advice"];
 
 /// Every input gets three of these in turn.
-const IN_TURN: [&str; 41] = [
+const IN_TURN: [&str; 40] = [
     "assess --details --restarts --moves --advice --rules --schedule --outage --year",
     "assess --format json --restarts --moves --advice --rules --schedule --outage --year",
     "assess --format overview",
@@ -56,12 +58,12 @@ const IN_TURN: [&str; 41] = [
     "export outage",
     "export year",
     "export growth",
-    "export frontier",
     "export rules",
 ];
 
 fn generated_plans() -> Vec<Plan> {
-    let generators: [(fn(u64) -> Plan, u64); 7] = [
+    type Generator = fn(u64) -> Plan;
+    let generators: [(Generator, u64); 7] = [
         (clusters::typical_plan, 30),
         (clusters::varied_plan, 60),
         (clusters::doubtful_plan, 30),
@@ -125,6 +127,21 @@ fn run(program: &str, command: &str, files: &[PathBuf]) -> io::Result<String> {
     Ok(format!("{command} {files:?}\n{}\n{printed}\n{messages}\n{saved}", output.status))
 }
 
+/// The status, the tolerated failures, the headroom and the fixes of each JSON report in a result.
+fn answers(result: &str) -> Vec<Value> {
+    const FIELDS: [&str; 4] =
+        ["/summary/status", "/summary/failuresTolerated", "/summary/headroom", "/advice/actions"];
+    let json = result.find("\n{").map_or("", |start| &result[start..]);
+    let Some(Ok(document)) = serde_json::Deserializer::from_str(json).into_iter::<Value>().next()
+    else {
+        return Vec::new();
+    };
+    let clusters = document["clusters"].as_array().into_iter().flatten();
+    let reports = clusters.map(|cluster| &cluster["report"]).chain([&document]);
+    let fields = reports.flat_map(|report| FIELDS.map(|field| report["answers"].pointer(field)));
+    fields.flatten().cloned().collect()
+}
+
 fn main() -> io::Result<ExitCode> {
     let arguments = Vec::from_iter(env::args().skip(1));
     let [folder, old, new, every @ ..] = arguments.as_slice() else {
@@ -134,7 +151,7 @@ fn main() -> io::Result<ExitCode> {
     let folder = Path::new(folder);
     fs::create_dir_all(folder)?;
     fs::create_dir_all("target/differences")?;
-    let (mut runs, mut differences) = (0, 0);
+    let (mut runs, mut differences, mut other_answers) = (0, 0, 0);
     for (case, files) in inputs(folder)?.iter().enumerate().step_by(every) {
         let in_turn = (0..3).map(|index| IN_TURN[(case * 3 + index) % IN_TURN.len()]);
         for (index, command) in ALWAYS.into_iter().chain(in_turn).enumerate() {
@@ -145,13 +162,17 @@ fn main() -> io::Result<ExitCode> {
             }
             let after = run(new, command, files)?;
             runs += 1;
-            if after != fs::read_to_string(&before)? {
+            let expected = fs::read_to_string(&before)?;
+            if after != expected {
+                let is_answer = answers(&after) != answers(&expected);
                 differences += 1;
+                other_answers += u32::from(is_answer);
+                let mark = if is_answer { "ANSWER: " } else { "" };
                 fs::write(Path::new("target/differences").join(&name), after)?;
-                println!("diff {} target/differences/{name}  # {command}", before.display());
+                println!("diff {} target/differences/{name}  # {mark}{command}", before.display());
             }
         }
     }
-    println!("{differences} of {runs} commands differ");
+    println!("{differences} of {runs} commands differ, {other_answers} of them in an answer");
     Ok(ExitCode::from(u8::from(differences > 0)))
 }
