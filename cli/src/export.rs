@@ -42,7 +42,6 @@ Charts (SVG):
   outage               The restarts after the worst host failure
   year                 The yearly downtime for each HA method
   growth               The free capacity by month
-  frontier             The combinations of two VM sizes that fit
   rules                The platform's admission rules beside the proved capacity
 
 For an independent check that the VMs cannot fit (docs/reference/export.md):

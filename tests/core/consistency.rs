@@ -31,12 +31,11 @@ use headroom_output::text;
 use headroom_solver::cluster::HostIndex;
 use headroom_solver::placement::Answer;
 use headroom_solver::survival::Health;
-use headroom_text::report::advice::advice;
 use headroom_text::report::compare::compare;
 use headroom_text::report::fleet::FleetCluster;
 use headroom_text::report::restarts;
 use serde_json::Value;
-use test_support::advice::next_actions;
+use test_support::advice::{advice, next_actions};
 
 use test_support::full::{FullAssessment, assess_fully};
 use test_support::sentences::edge_case_plan;
@@ -48,10 +47,8 @@ const EFFORT: Effort = Effort::INTERACTIVE;
 /// the number may exceed the assessed one, because its sentence assumes that startup memory is
 /// released.
 fn stated_tolerances(text: &str) -> Vec<(u32, bool)> {
-    const PREFIXES: [(&str, bool); 2] = [
-        ("Capacity, quorum and storage tolerate ", false),
-        ("before the next one starts, any ", true),
-    ];
+    const PREFIXES: [(&str, bool); 2] =
+        [("The cluster tolerates ", false), ("before the next one starts, any ", true)];
     // The terminal wraps its lines.
     let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
     let mut tolerances = Vec::new();
@@ -80,9 +77,8 @@ fn extracts_tolerances_from_current_wording() {
     // Three 16 GiB hosts with a 6 GiB VM each tolerate one failure, which exceeds the target of 0.
     let mut plan = test_support::simple::simple_plan(&[16; 3], &[(6, 0), (6, 1), (6, 2)]);
     plan.policy.tolerate = Some(0);
-    let assessment = assess_fully(&plan, EFFORT).assessment.unwrap();
-    let takeaway = headroom_text::report::levels::takeaway(assessment.capacity_only());
-    assert_eq!(stated_tolerances(&takeaway), [(1, false)]);
+    let details = text::from_analysis(&Analysis::new(&plan, EFFORT), &Options::default(), true);
+    assert_eq!(stated_tolerances(&details), [(1, false)]);
 }
 
 /// Describes each output that contradicts the assessed number of tolerated failures. Checks the
@@ -92,9 +88,9 @@ fn inconsistencies(name: &str, plan: &Plan, kinds: &[(&str, &str)]) -> Vec<Strin
     let Some(assessment) = &outcome.assessment else {
         return Vec::new();
     };
-    let tolerated = assessment.tolerated();
     let options = Options::default();
     let analysis = Analysis::new(plan, EFFORT);
+    let tolerated = analysis.overview().unwrap().with_exact_count().failures().count();
     let cli_text = text::from_analysis(&analysis, &options, true);
     let comparison = compare(["One", "Other"].map(|title| (title, Analysis::new(plan, EFFORT))));
     let mut violations = Vec::new();
@@ -124,8 +120,7 @@ fn inconsistencies(name: &str, plan: &Plan, kinds: &[(&str, &str)]) -> Vec<Strin
 /// Returns a message if `tolerated` differs from the highest survived level, or if a level's
 /// verdict does not follow from its capacity, quorum and storage results.
 fn json_inconsistency(name: &str, assessment: &FullAssessment) -> Option<String> {
-    let capacity =
-        FailoverCapacity::by_capacity(assessment.capacity_only(), &Options::default(), EFFORT);
+    let capacity = FailoverCapacity::by_capacity(assessment.capacity_only());
     let json = serde_json::to_value(capacity).unwrap();
     let levels = json["levels"].as_array().unwrap();
     let survived = levels.iter().take_while(|level| level["verdict"] == "survives");
@@ -300,7 +295,7 @@ fn false_promises(plan: &Plan) -> Vec<String> {
 
     // The fleet row.
     let row = FleetCluster::new("", &Analysis::new(plan, EFFORT));
-    let has_capacity = !matches!(assessment.best_case.planned, Answer::Impossible(_));
+    let has_capacity = !matches!(assessment.best_placement.planned, Answer::Impossible(_));
     // The row counts the failures with which every check passes, so quorum and storage bound it.
     let recovers =
         |failures| assessment.summary_for(plan, failures, Effort::thorough(plan)).status.recovers();
@@ -338,15 +333,10 @@ fn false_promises(plan: &Plan) -> Vec<String> {
                 .any(is_confirmed_pass)),
         "a vendor rule's false pass is rated correct",
     );
-    for topic in ["hosts", "growth", "frontier"] {
-        let text = advice_text(topic);
-        let claims_capacity = text.contains("on the existing hosts")
-            || text.contains("The cluster has capacity for ");
-        check(
-            !(stops_at_target && claims_capacity) || text.contains("That covers capacity only"),
-            &format!("advice about {topic} promises capacity"),
-        );
-    }
+    check(
+        !(stops_at_target && advice_text("growth").contains("capacity lasts")),
+        "the forecast promises capacity",
+    );
     violations
 }
 

@@ -86,7 +86,7 @@ fn the_json_has_the_moves_of_the_text() {
     for seed in 0..40 {
         let plan = test_support::clusters::varied_plan(seed);
         let json = serde_json::to_value(report::assess(&plan, &options)).unwrap();
-        let text = headroom_text::report::advice::moves_with_status(&Analysis::new(
+        let (_, text) = headroom_text::report::advice::moves_with_status(&Analysis::new(
             &plan,
             Effort::THOROUGH,
         ))
@@ -96,8 +96,8 @@ fn the_json_has_the_moves_of_the_text() {
             text.rows.len(),
             "seed {seed}"
         );
-        beyond_capacity +=
-            usize::from(json["answers"]["moves"]["verdict"] == "none" && !text.rows.is_empty());
+        let has_capacity = json["answers"]["summary"]["checks"][0]["state"] == "pass";
+        beyond_capacity += usize::from(has_capacity && !text.rows.is_empty());
     }
     assert!(beyond_capacity > 0);
 }

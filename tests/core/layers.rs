@@ -522,7 +522,7 @@ fn searches_are_found_however_they_are_imported() {
     for search in [
         "use headroom_assess::assess::{Assessment, assess};",
         "use headroom_solver::survival::{self, Verdict}; survival::failing_set(a, b, c)",
-        "pub use headroom_analysis::analysis::chosen_failure::TABLE_EFFORT;",
+        "pub use headroom_analysis::analysis::chosen_failure::restart_hosts;",
         "use headroom_analysis::advice::transition::plan_moves as order;",
         "headroom_analysis::proof::derivation(a, b)",
         "failures.evaluator(analysis.effort())",

@@ -14,6 +14,7 @@ mod format;
 mod layers;
 mod learning;
 mod migration_answer;
+mod offered_counts;
 #[cfg(unix)]
 mod pacemaker;
 mod placement_freedom;

@@ -114,7 +114,10 @@ fn severities_in_source() -> Severities {
                 // import note. Both are warnings.
                 let is_note = caller == "Some" && NOTE_CODES.contains(&name);
                 let issue_severity = (caller == "code" || is_note).then_some(Severity::Warning);
-                match constructor_severity(caller).or(issue_severity) {
+                // `Form::CODE` is the code of a request's errors.
+                let is_of_form = function.contains(&format!("const CODE: u16 = code::{name};"));
+                let implied = issue_severity.or(is_of_form.then_some(Severity::Error));
+                match constructor_severity(caller).or(implied) {
                     Some(severity) => direct.entry(code).or_default().extend([severity]),
                     None => indirect.entry(code).or_default().extend(&nearby),
                 }

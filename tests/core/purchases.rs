@@ -89,13 +89,6 @@ fn smaller_purchases(overview: Overview) -> Vec<(&'static str, Plan)> {
             plans.push(("advice", with_one_fewer(action, plan)));
         }
     }
-    let purchases = analysis.advice().hosts_to_buy();
-    if let Some((class, end)) = purchases[0].advised()
-        && class.hosts.first_possible() == end.number
-        && !purchases[0].witness_suffices()
-    {
-        plans.push(("hosts to buy", with_hosts(plan, &class.like, end.number - 1)));
-    }
     plans
 }
 
@@ -170,24 +163,4 @@ fn the_advice_buys_for_a_measured_overload_although_the_default_ratio_stays_exce
     let best = &analysis.next_actions(&mut |_| {}).unwrap().actions[0];
     assert_eq!(best.then.plan.host_count(), 5);
     assert!(best.then.summary.status.recovers() && best.condition().is_some());
-}
-
-#[test]
-fn the_hosts_to_buy_start_with_a_witness_that_is_enough() {
-    let two_hosts = |vms| {
-        let mut plan = Plan::empty("", headroom_model::model::PlatformId::Proxmox);
-        plan.hosts.push(HostGroup { count: 2, ..HostGroup::new("pve", Memory::from_gib(128), 16) });
-        plan.vms.push(VmGroup { count: vms, ..VmGroup::new("vm", Memory::from_gib(16), 2) });
-        plan
-    };
-    let headline = |plan: &Plan| {
-        let model = headroom_text::report::FailureModel::from_plan(plan);
-        headroom_text::report::advice::hosts(model, analyze(plan).advice().hosts_to_buy()).headline
-    };
-    // One host holds seven VMs.
-    let (fitting, too_full) = (two_hosts(7), two_hosts(8));
-    assert!(passes(&fitting) && !passes(&too_full));
-    let text = headline(&fitting);
-    assert!(text.find("a quorum device").unwrap() < text.find("1 more host").unwrap(), "{text}");
-    assert!(headline(&too_full).starts_with("1 more host"));
 }

@@ -15,7 +15,6 @@ use headroom_solver::cluster::HostIndex;
 use headroom_solver::packing::bounds::{Reason, Shortage};
 use headroom_solver::placement::Answer;
 use headroom_solver::survival::{FailingSet, Verdict};
-use headroom_text::chart::levels::Survived;
 use headroom_text::report::{failure, levels, reason, verdict};
 
 use test_support::full::{FullAssessment, assess_fully};
@@ -138,7 +137,7 @@ fn infeasible_target_fails_in_every_output() {
             continue;
         };
         let target = assessment.cluster.failures;
-        let is_refuted = matches!(assessment.best_case.planned, Answer::Impossible(_));
+        let is_refuted = matches!(assessment.best_placement.planned, Answer::Impossible(_));
         if !is_refuted || assessment.tolerated() >= Some(target) {
             continue;
         }
@@ -161,12 +160,9 @@ fn infeasible_target_fails_in_every_output() {
         };
         undecided_levels += u32::from(level.verdict == Verdict::Undecided);
         assert_eq!(assessment.capacity_only().verdict(level), Verdict::Fails, "{context}");
-        let report =
-            FailoverCapacity::by_capacity(assessment.capacity_only(), &Options::default(), EFFORT);
+        let report = FailoverCapacity::by_capacity(assessment.capacity_only());
         let reported = report.levels.iter().find(|level| level.failures == target);
         assert_eq!(reported.unwrap().verdict, "fails", "{context}");
-        let chip = text.chips.iter().find(|chip| chip.failures == target).unwrap();
-        assert_ne!(chip.survived, Survived::Unknown, "{context}");
     }
     assert!(undecided_levels > 0, "no level was undecided");
 }

@@ -47,7 +47,7 @@ test('every kind of file is written when it is asked for', async (t) => {
   const moves = await saved(page, 'Save: Moves to the proposed placement, script');
   assert.match(moves.name, /-moves\.ps1$/);
   assert.match(moves.bytes.toString(), /^# Headroom, plan: /);
-  const charts = ['host load', 'failures survived', 'live migrations', 'the maintenance window', 'the slowest host drain', 'recovery from a host failure', 'yearly downtime', 'headroom for two VM sizes'];
+  const charts = ['host load', 'failures survived', 'live migrations', 'the maintenance window', 'the slowest host drain', 'recovery from a host failure', 'yearly downtime'];
   for (const chart of charts.map((of) => `Chart of ${of}`)) {
     const svg = await saved(page, `SVG: ${chart}, SVG or PNG`);
     assert.match(svg.name, /\.svg$/);
@@ -167,7 +167,7 @@ test('the summary has one page, the details at most four, and the appendices eve
   assert.ok(pages.length >= 4 && pages.length <= 24, `${pages.length} pages`);
   for (const { size } of pages) assert.deepEqual(size, [596, 843], 'A4');
   const text = inOneLine(pages);
-  for (const heading of ['Host failures', 'Headroom and growth', 'Migration times', 'Patch window', 'Placement', 'Readiness', 'Yearly downtime', 'Two VM sizes', 'Value of a spare host', 'Hosts to power off', 'Vendor rules']) {
+  for (const heading of ['Host failures', 'Headroom and growth', 'Migration times', 'Patch window', 'Placement', 'Readiness', 'Yearly downtime', 'Value of a spare host', 'Hosts to power off', 'Vendor rules']) {
     assert.ok(text.includes(`Appendix: ${heading}`), heading);
   }
   const figures = [

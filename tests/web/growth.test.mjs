@@ -2,24 +2,19 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { accessibilityProblems, launchBrowser, openDetails, openPage, partOf, servePage, settled } from './harness.mjs';
+import { accessibilityProblems, launchBrowser, openPage, partOf, servePage, settled } from './harness.mjs';
 
 const openGrowth = async (t) => openPage(await launchBrowser(t), await servePage(t), { hash: '#/growth' });
 
 test('headroom leads with the verified figure, and advice is calculated on demand', async (t) => {
   const { page, problems } = await openGrowth(t);
-  await openDetails(page.locator('.best-headroom'));
-  const figure = async (selector) => Number.parseInt(await page.locator(`#headroom ${selector}`).innerText(), 10);
-  const [byCapacity, withRestart] = [await figure('.best-headroom > p:first-of-type'), await figure('.hero')];
-  assert.ok(withRestart > 0 && withRestart <= byCapacity, `${withRestart} of ${byCapacity}`);
+  const figure = Number.parseInt(await page.locator('#headroom .hero').innerText(), 10);
+  assert.ok(figure > 0, `${figure}`);
+  await page.locator('#headroom').getByText(`You can add ${figure} VMs`).first().waitFor();
 
-  await page.evaluate(() => { location.hash = '/short&appendix=frontier'; });
-  await page.getByLabel('Second size: memory').fill('5');
-  await page.getByLabel('Second size: memory').blur();
-  const mix = partOf(page, 'Appendix: Two VM sizes');
-  await mix.getByText(/of 5 GiB/).first().waitFor();
-  await mix.getByRole('application', { name: /\(vertical\) and of/ }).waitFor();
-  assert.ok((await mix.getByRole('row').count()) > 4);
+  // A stored address of an appendix that is gone opens the report with the others.
+  await page.evaluate(() => { location.hash = '/short&appendix=frontier&appendix=worth'; });
+  await partOf(page, 'Appendix: Value of a spare host').getByRole('row').first().waitFor();
   await settled(page);
   // One worker for quick requests, and a pool of four for each module.
   assert.ok(page.workers().length <= 9, `${page.workers().length} workers`);
@@ -41,7 +36,7 @@ test('the VM sizes and the growth rate can be entered and reset, and invalid tex
   assert.equal(await partOf(page, 'Capacity forecast').count(), 0);
   await enter('VM size: vCPUs', 'lots');
   await enter('Monthly growth', '2,5');
-  await page.getByText(/At 2.5% growth a month and in the best case, capacity lasts \d+ months?/).waitFor();
+  await page.getByText(/At 2.5% growth a month, capacity lasts \d+ months?/).waitFor();
   assert.match(await form.getByRole('alert').innerText(), /“lots” is not a whole number/);
   assert.equal(await value('VM size: vCPUs'), 'lots');
   assert.equal(await value('Monthly growth'), '2.5%');

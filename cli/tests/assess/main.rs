@@ -1,5 +1,5 @@
 //! Tests of the CLI as a process. This file covers the options of `assess`.
-#![allow(clippy::unwrap_used)] // In tests an `unwrap` is an assertion.
+#![allow(clippy::unwrap_used, clippy::expect_used)] // In tests they are assertions.
 
 mod acceptance;
 mod agreement;
@@ -105,10 +105,10 @@ fn text_lists_failure_levels_only_with_details() {
     let text = document::encode(&plan());
     let overview = run_assess(&["-"], &text).stdout;
     assert!(overview.contains("\nUnconfirmed: ") && overview.lines().count() <= 30, "{overview}");
-    assert!(!overview.contains("k = 0"), "{overview}");
+    assert!(!overview.contains("Status by number of failures"), "{overview}");
     let output = run_assess(&["--details", "-"], &text);
     assert_eq!(output.status, 0);
-    wording::check(&output.stdout, &["k = 0", "k = 1"]);
+    wording::check(&output.stdout, &["Status by number of failures", "1 host"]);
 }
 
 #[test]
@@ -222,9 +222,10 @@ fn moves_flag_lists_moves() {
     plan.vms[3].current_hosts = vec!["h1".to_owned()];
     let text = document::encode(&plan);
     let default_report = json(&run_assess(&["--format=json", "-"], &text));
-    assert!(default_report["answers"]["moves"].is_null());
-    let moves = &json(&run_assess(&["--format=json", "--moves", "-"], &text))["answers"]["moves"];
-    assert_eq!((&moves["verdict"], &moves["movesAtLeast"]), (&"found".into(), &1.into()));
+    assert!(default_report["answers"]["checkedMoves"].is_null());
+    let moves =
+        &json(&run_assess(&["--format=json", "--moves", "-"], &text))["answers"]["checkedMoves"];
+    assert_eq!(moves["steps"].as_array().unwrap().len(), 1);
     assert_eq!(moves["steps"][0]["from"], "h1");
     let output = run_assess(&["--moves", "-"], &text);
     wording::record(&output.stdout);

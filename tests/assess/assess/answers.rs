@@ -32,8 +32,8 @@ fn fragmented_free_capacity_tolerates_no_failure() {
     let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
     assert_eq!(assessment.tolerated(), Some(0));
     assert_eq!(assessment.levels[1].failed, 4);
-    let Answer::Impossible(refutation) = &assessment.best_case.planned else {
-        panic!("{:?}", assessment.best_case.planned);
+    let Answer::Impossible(refutation) = &assessment.best_placement.planned else {
+        panic!("{:?}", assessment.best_placement.planned);
     };
     assert_eq!(replay::refutation(&assessment.cluster, 0, refutation), Check::Holds);
 }
@@ -70,7 +70,7 @@ fn draining_large_instance_requires_moving_others() {
     let worst = assessment.levels[0].worst.as_ref().unwrap();
     assert_eq!(worst.left_over.len(), 1);
     assert_eq!(assessment.cluster.unit_name(worst.left_over[0]), "c");
-    assert!(matches!(assessment.best_case.planned, Answer::Placed(_)));
+    assert!(matches!(assessment.best_placement.planned, Answer::Placed(_)));
 }
 
 /// v0 (10 GiB, on h0) and v1 must share a host, but v1 is on a host in maintenance. With 4 GiB, v1

@@ -75,7 +75,7 @@ fn only_a_peak_confirms_a_high_ratio() {
 fn new_vms_add_the_average_load() {
     let mut plan = plan_with_load(90, 4, false);
     let assessment = assessment(&plan);
-    assert_eq!(assessment.best_case.restart_headroom(&plan, &assessment).vms, 10);
+    assert_eq!(assessment.additions_up_to(&plan, u32::MAX), 10);
     plan.vms[0].count += 11;
     assert_eq!(cpu_check_state(&plan), CheckState::Unconfirmed);
 }

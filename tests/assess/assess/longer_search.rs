@@ -26,12 +26,12 @@ fn tight_plan() -> Plan {
 fn results_follow_placement_found_by_longer_search() {
     let plan = tight_plan();
     let assessment = assess_fully(&plan, Effort::INTERACTIVE).assessment.unwrap();
-    assert_eq!(assessment.best_case.planned, Answer::Undecided);
+    assert_eq!(assessment.best_placement.planned, Answer::Undecided);
     assert!(assessment.is_provisional() && assessment.tolerated() == Some(0));
 
     let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
-    let Answer::Placed(planned) = &assessment.best_case.planned else {
-        panic!("{:?}", assessment.best_case.planned);
+    let Answer::Placed(planned) = &assessment.best_placement.planned else {
+        panic!("{:?}", assessment.best_placement.planned);
     };
     assert_eq!(assessment.placement, planned.placement);
     assert_eq!(assessment.tolerated(), Some(1));

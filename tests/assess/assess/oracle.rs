@@ -307,7 +307,7 @@ fn planned_placements_agree_with_the_oracle() {
         let assessment = outcome.assessment.unwrap();
         let case = generated.effective();
         let is_feasible = Oracle::placement_exists(&case, case.failures);
-        match &assessment.best_case.planned {
+        match &assessment.best_placement.planned {
             Answer::Placed(planned) => {
                 assert!(is_feasible, "seed {seed}: placed, but impossible: {plan:?}");
                 let placed = case.with_placement(&assessment.cluster, &planned.placement);
@@ -333,12 +333,11 @@ fn planned_placements_agree_with_the_oracle() {
             }
             Answer::Undecided => undecided += 1,
         }
-        // The headroom is the number of additional probe VMs that fit, between `at_least` and
-        // `at_most`. The exhaustive oracle checks these bounds with up to three probe VMs.
-        let headroom = &assessment.best_case.headroom;
+        // The exhaustive oracle checks the bound on additional VMs with up to three of them.
+        let headroom = &assessment.best_placement.bound;
         if let Some(limit) = &headroom.limit {
             // If the existing VMs do not fit, the limit is their refutation, without any probe VMs.
-            let extra_vms = match &assessment.best_case.planned {
+            let extra_vms = match &assessment.best_placement.planned {
                 Answer::Impossible(_) => 0,
                 _ => headroom.at_most + 1,
             };
@@ -346,14 +345,6 @@ fn planned_placements_agree_with_the_oracle() {
             assert!(
                 check == replay::Check::Holds || is_proof_by_search(&limit.reason),
                 "seed {seed}: {check:?} {headroom:?}"
-            );
-        }
-        assert!(headroom.at_least <= headroom.at_most, "seed {seed}");
-        if headroom.base_fits && headroom.at_least < 4 {
-            let at_lower_bound = case.with_probe_vms(headroom.at_least);
-            assert!(
-                Oracle::placement_exists(&at_lower_bound, case.failures),
-                "seed {seed}: {headroom:?} {plan:?}"
             );
         }
         // The oracle does not cover a limit that comes from disk space.

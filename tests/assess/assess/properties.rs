@@ -59,7 +59,7 @@ proptest! {
     #[test]
     fn an_independent_checker_accepts_every_placement(plan in clusters()) {
         let assessment = assessment(&plan);
-        if let Answer::Placed(planned) = &assessment.best_case.planned {
+        if let Answer::Placed(planned) = &assessment.best_placement.planned {
             let violations = audit::placement(&assessment.cluster, &planned.placement);
             prop_assert_eq!(violations, []);
             for spare in &planned.spares {
@@ -71,7 +71,7 @@ proptest! {
         for (unit, home) in units {
             prop_assert!(unit.home.is_none() || unit.home == *home, "a placed VM was moved");
         }
-        prop_assume!(matches!(assessment.best_case.planned, Answer::Placed(_)));
+        prop_assume!(matches!(assessment.best_placement.planned, Answer::Placed(_)));
     }
 
     #[test]
@@ -128,11 +128,13 @@ proptest! {
     }
 
     #[test]
-    fn headroom_is_an_interval_and_agrees_with_the_best_placement(plan in clusters()) {
+    fn capacity_bound_covers_the_headroom_and_agrees_with_the_best_placement(plan in clusters()) {
         let assessment = assessment(&plan);
-        let headroom = &assessment.best_case.headroom;
-        prop_assert!(headroom.at_least <= headroom.at_most);
-        match &assessment.best_case.planned {
+        let headroom = &assessment.best_placement.bound;
+        if assessment.summary().status.recovers() {
+            prop_assert!(assessment.additions_up_to(&plan, u32::MAX) <= headroom.at_most);
+        }
+        match &assessment.best_placement.planned {
             Answer::Placed(_) => prop_assert!(headroom.base_fits),
             Answer::Impossible(_) => prop_assert!(!headroom.base_fits),
             Answer::Undecided => prop_assert!(!headroom.base_fits),
@@ -146,13 +148,13 @@ proptest! {
         let level = assessment.levels.get(target_failures);
         let survives = level.is_some_and(|level| level.verdict == Verdict::Survives);
         prop_assume!(survives && audit::placement(&assessment.cluster, &assessment.placement).is_empty());
-        prop_assert!(matches!(assessment.best_case.planned, Answer::Placed(_)), "{:?}", assessment.best_case.planned);
+        prop_assert!(matches!(assessment.best_placement.planned, Answer::Placed(_)), "{:?}", assessment.best_placement.planned);
     }
 
     #[test]
     fn planned_placement_survives_as_current_placement(plan in clusters()) {
         let first = assessment(&plan);
-        let Answer::Placed(planned) = &first.best_case.planned else {
+        let Answer::Placed(planned) = &first.best_placement.planned else {
             return Err(TestCaseError::reject("no placement survives"));
         };
         let mut given = plan.clone();
@@ -281,16 +283,15 @@ proptest! {
 }
 
 /// Checks that the plan with more free capacity has no worse result. If `tighter` has a placement,
-/// `looser` must not be refuted or have provably less headroom.
+/// `looser` must not be refuted.
 fn check_not_worse(tighter: &FullAssessment, looser: &FullAssessment) -> Result<(), TestCaseError> {
-    if matches!(tighter.best_case.planned, Answer::Placed(_)) {
+    if matches!(tighter.best_placement.planned, Answer::Placed(_)) {
         prop_assert!(
-            !matches!(looser.best_case.planned, Answer::Impossible(_)),
+            !matches!(looser.best_placement.planned, Answer::Impossible(_)),
             "{:?} became {:?}",
-            tighter.best_case.planned,
-            looser.best_case.planned
+            tighter.best_placement.planned,
+            looser.best_placement.planned
         );
-        prop_assert!(tighter.best_case.headroom.at_least <= looser.best_case.headroom.at_most);
     }
     Ok(())
 }
@@ -313,9 +314,6 @@ fn check_assessed_or_rejected(plan: &Plan) -> Result<bool, TestCaseError> {
         prop_assert!(!problem.cause.is_empty() && !problem.action.is_empty());
     }
     if let Some(assessment) = &outcome.assessment {
-        prop_assert!(
-            assessment.best_case.headroom.at_least <= assessment.best_case.headroom.at_most
-        );
         prop_assert_eq!(assessment.migration.len(), plan.vms.len());
         let all_hosts: Vec<HostIndex> = assessment.cluster.hosts_in_service().collect();
         steps += budget::count_steps(|| assessment.fail(&all_hosts, EFFORT)).1;

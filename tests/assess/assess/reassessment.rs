@@ -35,15 +35,14 @@ fn advised_moves_make_cluster_safe_with_split_affinity_groups() {
         let before = assessment(&plan);
         let advice = fewest_moves(
             &before.cluster,
-            &before.best_case.planned,
+            &before.best_placement.planned,
             &before.migration,
             Effort::THOROUGH,
         );
         let Advice::Moves(moves) = advice else {
             continue;
         };
-        // If no placement survives, the moves only give every VM a valid host.
-        if !moves.stuck.is_empty() || moves.refuted.is_some() {
+        if !moves.stuck.is_empty() {
             continue;
         }
         let final_placement = moves.leads_to(&before.cluster);
@@ -72,9 +71,9 @@ fn current_placement_can_survive_when_no_compliant_placement_does() {
     assert_eq!(result.levels[1].verdict, Verdict::Survives);
     let basis = report::placement::basis(&result.cluster, result.basis);
     wording::record(&basis);
-    let headroom_solver::placement::Answer::Impossible(refutation) = &result.best_case.planned
+    let headroom_solver::placement::Answer::Impossible(refutation) = &result.best_placement.planned
     else {
-        panic!("{:?}", result.best_case.planned);
+        panic!("{:?}", result.best_placement.planned);
     };
     let explanation = report::refutation(&result.cluster, refutation, 1);
     wording::record(&explanation);

@@ -6,7 +6,7 @@ use headroom_model::base::problem::Code;
 use headroom_model::model::{DynamicMemoryCount, HostState, Plan, PlatformId, VmMemory};
 use headroom_model::settings::Effort;
 use headroom_model::units::{CpuRatio, Memory};
-use headroom_solver::cluster::{HostIndex, UnitIndex, VmIndex};
+use headroom_solver::cluster::{HostIndex, UnitIndex};
 use headroom_solver::placement::Answer;
 use headroom_solver::survival::Verdict;
 use headroom_text::report;
@@ -32,8 +32,8 @@ fn problem_codes(plan: &Plan) -> Vec<Code> {
 }
 
 fn planned_host(assessment: &FullAssessment, unit: u32) -> String {
-    let Answer::Placed(planned) = &assessment.best_case.planned else {
-        panic!("{:?}", assessment.best_case.planned);
+    let Answer::Placed(planned) = &assessment.best_placement.planned else {
+        panic!("{:?}", assessment.best_placement.planned);
     };
     let host = planned.placement.host_of(UnitIndex(unit)).unwrap();
     assessment.cluster.host_name(host)
@@ -47,7 +47,7 @@ fn preferred_owners_do_not_override_capacity() {
     for vm in &mut plan.vms[1..] {
         vm.preferred_owners = vec!["h1".to_owned()];
     }
-    let planned = assessment(&plan).best_case.planned;
+    let planned = assessment(&plan).best_placement.planned;
     assert!(matches!(planned, Answer::Impossible(_)), "{planned:?}");
 }
 
@@ -75,7 +75,7 @@ fn anti_affinity_applies_to_pinned_vms() {
         vm.possible_owners = vec!["h1".to_owned()];
         vm.anti_affinity = Some("pair".to_owned());
     }
-    let planned = assessment(&plan).best_case.planned;
+    let planned = assessment(&plan).best_placement.planned;
     assert!(matches!(planned, Answer::Impossible(_)), "{planned:?}");
 }
 
@@ -155,7 +155,7 @@ fn a_host_in_maintenance_is_emptied_by_moves() {
     wording::check(&text, &["2"]);
     let times = &assessed.migration;
     let advice =
-        fewest_moves(&assessed.cluster, &assessed.best_case.planned, times, Effort::THOROUGH);
+        fewest_moves(&assessed.cluster, &assessed.best_placement.planned, times, Effort::THOROUGH);
     let Advice::Moves(moves) = &advice else {
         panic!("{advice:?}");
     };
@@ -168,8 +168,6 @@ fn a_host_in_maintenance_is_emptied_by_moves() {
     let target = |unit: UnitIndex| assessed.placement.host_of(unit);
     assert!(moves.steps.iter().all(|step| Some(step.to) == target(step.unit)));
     assert!(moves.are_fewest() && moves.proof == Proof::Mending, "{moves:?}");
-    let rows = report::placement::moves(assessed.capacity_only());
-    assert!(rows.iter().any(|row| row.vm == VmIndex(0) && row.from == HostIndex(0)));
 }
 
 /// A plan with one VM for each host index in `homes`. Each VM runs with 1 GiB, but needs
@@ -240,8 +238,8 @@ fn a_planned_placement_leaves_capacity_for_startup_memory() {
         vm.current_hosts.clear();
     }
     let assessed = assessment(&plan);
-    let Answer::Placed(planned) = &assessed.best_case.planned else {
-        panic!("{:?}", assessed.best_case.planned);
+    let Answer::Placed(planned) = &assessed.best_placement.planned else {
+        panic!("{:?}", assessed.best_placement.planned);
     };
     let mut counts = [0u64; 3];
     for host in planned.placement.0.iter().flatten() {
@@ -285,7 +283,7 @@ fn a_placement_without_a_failure_needs_no_spares() {
         vm.current_hosts.clear();
     }
     assert!(!problem_codes(&plan).contains(&Code(2090)));
-    assert!(matches!(assessment(&plan).best_case.planned, Answer::Placed(_)));
+    assert!(matches!(assessment(&plan).best_placement.planned, Answer::Placed(_)));
 }
 
 /// All VMs fit, with v4 on h1 and both v1 and v3 on h0. The search must find that although best fit
@@ -310,9 +308,9 @@ fn places_all_vms_even_if_no_failure_can_be_survived() {
     plan.vms[4].highly_available = false;
     let assessed = assessment(&plan);
     assert!(
-        matches!(assessed.best_case.planned, Answer::Impossible(_)),
+        matches!(assessed.best_placement.planned, Answer::Impossible(_)),
         "{:?}",
-        assessed.best_case.planned
+        assessed.best_placement.planned
     );
     assert_eq!(assessed.levels[0].verdict, Verdict::Survives);
     assert_eq!(assessed.levels[1].verdict, Verdict::Fails);
@@ -328,7 +326,7 @@ fn the_current_placement_can_survive_when_no_new_one_is_feasible() {
         vm.highly_available = false;
     }
     let assessed = assessment(&plan);
-    assert!(matches!(assessed.best_case.planned, Answer::Impossible(_)));
+    assert!(matches!(assessed.best_placement.planned, Answer::Impossible(_)));
     assert_eq!(assessed.capacity_only().refuted(), None);
     assert_eq!(assessed.capacity_only().verdict_on(1), Verdict::Survives);
 }

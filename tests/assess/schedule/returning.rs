@@ -3,7 +3,7 @@
 use headroom_assess::migration::schedule::{ShutdownReason, stuck_without_return};
 use headroom_model::settings::Effort;
 use headroom_solver::cluster::HostIndex;
-use headroom_text::report::advice::advice;
+use test_support::advice::advice;
 
 use super::schedule_update;
 use test_support::rules::read_plan_file;

@@ -276,7 +276,7 @@ fn explains_an_infeasible_wave_that_also_shuts_down_a_vm() {
     let (_, update) = checked_update(&plan);
     assert!(matches!(update.waves[0].doubt, Some(WaveObstacle::Impossible(_))));
     // `night` is the released key of the advice on rolling updates.
-    let text = headroom_text::report::advice::advice(&plan, "night", Effort::INTERACTIVE).unwrap();
+    let text = test_support::advice::advice(&plan, "night", Effort::INTERACTIVE).unwrap();
     assert!(format!("{:?}", text.blocks).contains("VMs"), "{text:?}");
 }
 

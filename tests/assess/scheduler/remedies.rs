@@ -1,10 +1,10 @@
 //! Restart preferences, proposed placements, and the headroom that keeps the check passing.
 
-use headroom_assess::assess::RestartLimit;
+use headroom_assess::assess::addition::HeadroomLimit;
 use headroom_assess::scheduler::{
     PreferenceGoal, Preferences, RestartState, restart_preferences, with_preferences,
 };
-use headroom_model::model::{Plan, PlatformId, ProbeVm, Scheduler};
+use headroom_model::model::{CheckKind, Plan, PlatformId, ProbeVm, Scheduler};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 use headroom_solver::survival::{PlacementState, Verdict, survives};
@@ -105,11 +105,15 @@ fn fewer_vms_fit_with_the_check_passing() {
         let memory = Memory::from_gib(gib);
         plan.probe = Some(ProbeVm { memory, vcpus });
         let assessment = assess_fully(&plan, Effort::QUICK).assessment.unwrap();
-        let verified = assessment.best_case.restart_headroom(&plan, &assessment);
-        (assessment.best_case.headroom.at_least, verified.vms, verified.limit)
+        let vms = assessment.additions_up_to(&plan, u32::MAX);
+        let limit = match assessment.limit_beyond(&plan, vms) {
+            Some(HeadroomLimit::Check(check)) => Some(check.kind),
+            _ => None,
+        };
+        (assessment.best_placement.bound.at_most, vms, limit)
     };
     // Wherever two more run, the small VMs of h1 can leave less than 32 GiB free on both other hosts.
-    assert_eq!(headroom(32, 8, 1), (4, 1, Some(RestartLimit::Restart)));
+    assert_eq!(headroom(32, 8, 1), (4, 1, Some(CheckKind::Restart)));
     // 32 cores are left, and 10 of their 256 vCPUs are taken.
     assert_eq!(headroom(16, 1, 32).1, 7);
 }

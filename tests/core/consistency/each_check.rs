@@ -65,9 +65,8 @@ fn every_output_has_the_same_verdict_and_tolerates_no_failure() {
             assert!(text.contains(&format!("Not safe: {}", summary.headline)), "{text}");
         }
         for text in [terminal, markdown, export(plan, "levels").unwrap()] {
-            if let Some((before, _)) = text.split_once("Capacity, quorum and storage tolerate") {
-                assert!(before.contains("The cluster tolerates no host failure"), "{text}");
-            }
+            let counts = ["The cluster tolerates no host failure", "No host failure is confirmed"];
+            assert!(counts.iter().any(|count| text.contains(count)), "{text}");
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::fixtures::{cluster, kind};
 use headroom_model::settings::Effort;
 use headroom_solver::cluster::Cluster;
-use headroom_solver::placement::headroom::with_probe_vms;
+use headroom_solver::placement::capacity_bound::with_probe_vms;
 use headroom_solver::placement::{Planner, all_batches};
 use headroom_solver::survival::{PlacementState, Verdict, level};
 

@@ -4,8 +4,6 @@ mod budget;
 mod consolidate;
 mod eject;
 mod fixtures;
-mod gap;
-mod headroom;
 mod host_set;
 mod knapsack;
 mod max_packing;

@@ -1,36 +1,30 @@
 //! Tests of `survival::quorum::votes`.
 
 use headroom_model::model::{QuorumRule, Witness};
-use headroom_solver::survival::quorum::votes::Chance::{Always, Half, No};
-use headroom_solver::survival::quorum::votes::{Chance, LostVotes, Voting};
+use headroom_solver::survival::quorum::votes::{LostVotes, Voting};
 
 fn voting(rule: QuorumRule, hosts: u32, witness: Witness) -> Voting {
     Voting { hosts, rule, witness, witness_always_votes: false }
 }
 
-/// The chances to survive one failure, two sequential failures and two simultaneous failures.
-fn table_row(voting: Voting) -> [Chance; 3] {
-    // A second failure is evaluated only if the first is always survived.
-    let second_failure = match voting.chance(LostVotes::from_hosts(0), 1) {
-        Always => voting.chance(LostVotes::from_hosts(1), 1),
-        _ => No,
+/// Whether one failure, two sequential failures and two simultaneous failures are survived. Where
+/// Microsoft's table has an even chance, they are not.
+fn table_row(voting: Voting) -> [bool; 3] {
+    let survives = |already_lost, newly_lost| {
+        voting.survives(LostVotes::from_hosts(already_lost), LostVotes::from_hosts(newly_lost))
     };
-    [
-        voting.chance(LostVotes::from_hosts(0), 1),
-        second_failure,
-        voting.chance(LostVotes::from_hosts(0), 2),
-    ]
+    [survives(0, 1), survives(0, 1) && survives(1, 1), survives(0, 2)]
 }
 
 #[test]
 fn cluster_quorum_matches_microsoft_table() {
     let table = [
-        (2, Witness::None, [Half, No, No]),
-        (2, Witness::Disk, [Always, No, No]),
-        (3, Witness::None, [Always, Half, No]),
-        (3, Witness::Cloud, [Always, Always, No]),
-        (4, Witness::None, [Always, Always, Half]),
-        (4, Witness::FileShare, [Always, Always, Always]),
+        (2, Witness::None, [false, false, false]),
+        (2, Witness::Disk, [true, false, false]),
+        (3, Witness::None, [true, false, false]),
+        (3, Witness::Cloud, [true, true, false]),
+        (4, Witness::None, [true, true, false]),
+        (4, Witness::FileShare, [true, true, true]),
     ];
     for (hosts, witness, expected) in table {
         let actual = table_row(voting(QuorumRule::Dynamic, hosts, witness));
@@ -39,7 +33,7 @@ fn cluster_quorum_matches_microsoft_table() {
     for hosts in 5..=64 {
         for witness in [Witness::None, Witness::Disk] {
             let actual = table_row(voting(QuorumRule::Dynamic, hosts, witness));
-            assert_eq!(actual, [Always; 3], "{hosts} hosts, {witness:?}");
+            assert_eq!(actual, [true; 3], "{hosts} hosts, {witness:?}");
         }
     }
 }
@@ -48,14 +42,14 @@ fn cluster_quorum_matches_microsoft_table() {
 fn pool_quorum_matches_microsoft_table() {
     // The pool by itself uses static quorum.
     let table = [
-        (2, Witness::None, [No, No, No]),
-        (2, Witness::Disk, [Always, No, No]),
-        (3, Witness::None, [Always, No, No]),
-        (3, Witness::Disk, [Always, No, No]),
-        (4, Witness::None, [Always, No, No]),
-        (4, Witness::Disk, [Always; 3]),
-        (5, Witness::None, [Always; 3]),
-        (6, Witness::Disk, [Always; 3]),
+        (2, Witness::None, [false, false, false]),
+        (2, Witness::Disk, [true, false, false]),
+        (3, Witness::None, [true, false, false]),
+        (3, Witness::Disk, [true, false, false]),
+        (4, Witness::None, [true, false, false]),
+        (4, Witness::Disk, [true; 3]),
+        (5, Witness::None, [true; 3]),
+        (6, Witness::Disk, [true; 3]),
     ];
     for (hosts, witness, expected) in table {
         let pool = voting(QuorumRule::DynamicWithPool, hosts, witness).for_pool();

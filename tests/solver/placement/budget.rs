@@ -15,7 +15,7 @@ fn solve_with_both_budgets(mut plan: Plan) -> [Answer; 2] {
     [SearchBudget::Usual, SearchBudget::Long].map(|budget| {
         plan.policy.search_budget = Some(budget);
         let outcome = assess_fully(&plan, Effort::thorough(&plan));
-        outcome.assessment.unwrap().best_case.planned
+        outcome.assessment.unwrap().best_placement.planned
     })
 }
 

@@ -1,11 +1,11 @@
 //! Members of an anti-affinity group stay in different fault domains.
 
-use headroom_model::base::Status;
+use headroom_analysis::analysis::PlacementGoal;
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 use headroom_solver::placement::Answer;
-use headroom_text::report::placement;
+use headroom_text::report::proposal::ProposalText;
 
 use test_support::full::assess_fully;
 use test_support::simple::simple_plan;
@@ -29,7 +29,7 @@ fn plan_with_pair() -> Plan {
 fn sites_of_pair(plan: &Plan) -> Vec<String> {
     let assessment = assess_fully(plan, Effort::THOROUGH).assessment.unwrap();
     let mut sites = Vec::new();
-    if let Answer::Placed(planned) = &assessment.best_case.planned {
+    if let Answer::Placed(planned) = &assessment.best_placement.planned {
         let members = assessment.cluster.unit_indices().take(2);
         for host in members.filter_map(|unit| planned.placement.host_of(unit)) {
             let host = &plan.hosts[host.0 as usize];
@@ -76,8 +76,6 @@ fn reports_group_that_loses_its_spread() {
     plan.vms[2].possible_owners = vec!["h2".to_owned()];
     plan.policy.tolerate = Some(0);
     assert_eq!(sites_of_pair(&plan), ["a"]);
-    let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
-    let text = placement::placement(assessment.capacity_only());
-    assert_eq!(text.status, Status::Tight);
-    wording::record(&text.sentence);
+    let text = ProposalText::new(&headroom::analyze(&plan), PlacementGoal::Fewest).unwrap();
+    wording::check(&text.explanation, &["pair"]);
 }

@@ -11,8 +11,7 @@ mod site_anti_affinity;
 mod tight_fit;
 
 use headroom_analysis::proof::{Formula, derivation};
-use headroom_model::model::{AfterFailure, PlatformId, VmMemory};
-use headroom_model::settings::EffectivePolicy;
+use headroom_model::model::{AfterFailure, PlatformId, VmGroup, VmMemory};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 use headroom_solver::placement::Answer;
@@ -31,12 +30,26 @@ fn headroom_limit_describes_first_vm_that_does_not_fit() {
         let mut plan = simple_plan(&[10, 10, 10], &vms);
         plan.policy.tolerate = Some(0);
         let outcome = assess_fully(&plan, Effort::INTERACTIVE);
-        let probe = report::probe(&plan, &EffectivePolicy::from_plan(&plan));
         let result = outcome.assessment.unwrap();
-        assert_eq!(result.best_case.headroom.at_most, 3 - vm_count as u32);
-        let text = report::headroom(&result, &result.best_case, probe);
-        wording::check(&text.limit.unwrap(), &["4", "3"]);
+        let bound = &result.best_placement.bound;
+        assert_eq!(bound.at_most, 3 - vm_count as u32);
+        let text = report::refutation(&result.cluster, bound.limit.as_ref().unwrap(), 0);
+        wording::check(&text, &["4", "3"]);
     }
+}
+
+/// The documented example of Kubernetes' cluster-capacity tool.
+#[test]
+fn fifty_two_pods_fit_although_the_totals_allow_one_more() {
+    let text = include_str!("../../scenarios/kubernetes-cluster-capacity/plan.json");
+    let plan = headroom_document::document::decode(text).unwrap();
+    let planned = |count| {
+        let (mut plan, pod) = (plan.clone(), plan.probe.unwrap());
+        plan.vms.push(VmGroup { count, ..VmGroup::new("pod", pod.memory, pod.vcpus) });
+        assess_fully(&plan, Effort::THOROUGH).assessment.unwrap().best_placement.planned
+    };
+    assert!(matches!(planned(52), Answer::Placed(_)));
+    assert!(matches!(planned(53), Answer::Impossible(_)));
 }
 
 /// No two of the VMs (8, 8 and 5 GiB) fit on one 12 GiB host, and only two hosts survive. The
@@ -49,8 +62,8 @@ fn refutation_names_failed_host_in_both_restart_modes() {
     for mode in [AfterFailure::RestartOnly, AfterFailure::Rearrange] {
         plan.policy.after_failure = Some(mode);
         let result = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
-        let Answer::Impossible(refutation) = &result.best_case.planned else {
-            panic!("{:?}", result.best_case.planned);
+        let Answer::Impossible(refutation) = &result.best_placement.planned else {
+            panic!("{:?}", result.best_placement.planned);
         };
         assert_eq!(refutation.failed.len(), 1, "{refutation:?}");
         let formula = Formula::new(&result.cluster, &refutation.failed);

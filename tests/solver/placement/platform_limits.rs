@@ -1,9 +1,6 @@
 //! Headroom stops at the limits of the platform.
 
-use headroom_analysis::advice::change::with_vms;
-use headroom_analysis::advice::frontier::frontier;
 use headroom_model::model::{FailureUnit, HostGroup, Plan, PlatformId, ProbeVm, VmGroup};
-use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 use headroom_output::report::{self, Options};
 use headroom_solver::cluster::PlatformLimit;
@@ -13,6 +10,13 @@ use test_support::simple::assessment;
 
 fn probe_vm(gib: u64, vcpus: u32) -> ProbeVm {
     ProbeVm { memory: Memory::from_gib(gib), vcpus }
+}
+
+fn with_vms(plan: &Plan, size: ProbeVm, count: u32) -> Plan {
+    let mut plan = plan.clone();
+    let added = VmGroup { count, ..VmGroup::new("further", size.memory, size.vcpus) };
+    plan.vms.extend((count > 0).then_some(added));
+    plan
 }
 
 /// Hyper-V 2008 R2 hosts with ample memory and these threads, and VMs of 1 GiB.
@@ -40,11 +44,10 @@ fn exceeds_a_limit(plan: &Plan) -> bool {
 /// The headroom and its limit, after checking that this many VMs exceed no limit and one more does.
 #[track_caller]
 fn verified_headroom(plan: &Plan) -> (u32, PlatformLimit) {
-    let headroom = assessment(plan).best_case.headroom;
+    let headroom = assessment(plan).best_placement.bound;
     let with_extra_vms = |count| with_vms(plan, plan.probe.unwrap(), count);
-    assert!(!exceeds_a_limit(&with_extra_vms(headroom.at_least)), "{plan:?}");
+    assert!(!exceeds_a_limit(&with_extra_vms(headroom.at_most)), "{plan:?}");
     assert!(exceeds_a_limit(&with_extra_vms(headroom.at_most + 1)), "{plan:?}");
-    assert_eq!(headroom.at_least, headroom.at_most);
     (headroom.at_most, headroom.platform_limit.unwrap())
 }
 
@@ -73,26 +76,13 @@ fn the_number_and_size_of_vms_are_limited() {
 }
 
 #[test]
-fn the_text_and_the_report_name_the_limit() {
+fn the_report_names_the_limit() {
     let plan = cluster(&[8; 3], 20, 4);
-    let assessment = assessment(&plan);
-    let text = headroom_text::report::headroom(&assessment, &assessment.best_case, probe_vm(1, 4));
-    assert!(text.limit.unwrap().contains("64 running vCPUs per host"));
     let report = report::assess(&plan, &Options::default());
     let report = serde_json::to_value(report).unwrap();
     let headroom = &report["answers"]["placement"]["headroom"];
     assert_eq!(headroom["platformLimit"]["kind"], "vcpus-per-host");
-}
-
-#[test]
-fn every_point_of_the_frontier_is_within_the_limits() {
-    let mut plan = cluster(&[8; 3], 20, 4);
-    plan.second_probe = Some(probe_vm(2, 2));
-    let points = frontier(&plan, Effort::INTERACTIVE).unwrap().points;
-    assert_eq!(points.last().unwrap().first, 12);
-    for point in points {
-        assert_eq!([point.at_least, point.at_most], [2 * (12 - point.first); 2]);
-    }
+    assert_eq!(headroom["platformLimit"]["text"], "64 running vCPUs per host");
 }
 
 #[test]

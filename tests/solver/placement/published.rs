@@ -20,7 +20,7 @@ fn verdicts_are_never_wrong() {
         let expected = expected_verdict(case);
         let plan = plan(case);
         let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
-        match &assessment.best_case.planned {
+        match &assessment.best_placement.planned {
             Answer::Placed(planned) => {
                 assert_ne!(expected, "infeasible", "{name}: placed, but impossible");
                 assert_eq!(audit::placement(&assessment.cluster, &planned.placement), []);

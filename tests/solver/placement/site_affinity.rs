@@ -39,7 +39,7 @@ fn group_restarts_within_its_site() {
     let tight = assessment(&affinity_plan(10, [0, 1]));
     assert_eq!(tight.levels[1].verdict, Verdict::Fails);
     assert_eq!(tight.blame_for_loss.rules, [VmRule::Affinity("pair".to_owned())]);
-    assert!(matches!(tight.best_case.planned, Answer::Impossible(_)));
+    assert!(matches!(tight.best_placement.planned, Answer::Impossible(_)));
     // Each host in site b fits both.
     assert_eq!(assessment(&affinity_plan(10, [2, 3])).levels[1].verdict, Verdict::Survives);
     // Without current hosts, the group goes to the site with the most memory.

@@ -36,7 +36,7 @@ const TWO_SITES: [(u64, &str); 4] = [(16, "a"), (16, "a"), (16, "b"), (16, "b")]
 /// The sites of the first `members` VMs in the proposed placement. Empty if there is no placement.
 fn planned_sites(plan: &Plan, members: usize) -> Vec<String> {
     let assessment = assess_fully(plan, Effort::THOROUGH).assessment.unwrap();
-    let Answer::Placed(planned) = &assessment.best_case.planned else {
+    let Answer::Placed(planned) = &assessment.best_placement.planned else {
         return Vec::new();
     };
     let members = assessment.cluster.unit_indices().take(members);
@@ -60,7 +60,7 @@ fn one_move_separates_pair_in_same_site() {
     wording::check(&warning.unwrap().cause, &["v0", "v1", "pair"]);
     let advice = fewest_moves(
         &result.cluster,
-        &result.best_case.planned,
+        &result.best_placement.planned,
         &result.migration,
         Effort::THOROUGH,
     );
@@ -77,8 +77,8 @@ fn three_members_do_not_fit_two_sites() {
     let _wording = wording::snapshot!();
     let plan = anti_affinity_plan(&TWO_SITES, &[(4, 0), (4, 2), (4, 1)], 3);
     let result = assessment(&plan);
-    let Answer::Impossible(refutation) = &result.best_case.planned else {
-        panic!("{:?}", result.best_case.planned);
+    let Answer::Impossible(refutation) = &result.best_placement.planned else {
+        panic!("{:?}", result.best_placement.planned);
     };
     assert!(refutation.is_without_failure());
     assert!(
@@ -103,7 +103,7 @@ fn member_stays_down_when_its_site_fails() {
         let down: Vec<u32> = outcome.left_over.iter().map(|unit| unit.0).collect();
         assert_eq!(down, [member]);
     }
-    assert!(matches!(result.best_case.planned, Answer::Impossible(_)));
+    assert!(matches!(result.best_placement.planned, Answer::Impossible(_)));
     plan.policy.anti_affinity_is_hard = Some(false);
     let result = assessment(&plan);
     assert_eq!(result.levels[1].verdict, Verdict::Survives);
@@ -154,7 +154,7 @@ fn oversized_soft_group_is_spread_evenly() {
             vm.current_hosts.clear();
         }
         let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
-        let Answer::Placed(planned) = &assessment.best_case.planned else {
+        let Answer::Placed(planned) = &assessment.best_placement.planned else {
             panic!("{members} VMs on {hosts} hosts");
         };
         let mut vms_per_host = vec![0; hosts];
@@ -176,8 +176,8 @@ fn soft_anti_affinity_outranks_preferred_host() {
         vm.anti_affinity = Some("controllers".to_owned());
     }
     let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
-    let Answer::Placed(planned) = &assessment.best_case.planned else {
-        panic!("{:?}", assessment.best_case.planned);
+    let Answer::Placed(planned) = &assessment.best_placement.planned else {
+        panic!("{:?}", assessment.best_placement.planned);
     };
     let units = assessment.cluster.unit_indices();
     let hosts: Vec<_> = units.map(|unit| planned.placement.host_of(unit)).collect();

@@ -31,7 +31,7 @@ fn plan(hosts: &[(u32, u64, u32)], vms: &[(u32, u64, u32)]) -> Plan {
 }
 
 fn solve(plan: &Plan) -> Answer {
-    assess_fully(plan, Effort::THOROUGH).assessment.unwrap().best_case.planned
+    assess_fully(plan, Effort::THOROUGH).assessment.unwrap().best_placement.planned
 }
 
 /// Twelve VMs fill each of three hosts to the last GiB and the last core; the fourth is the spare.

@@ -11,11 +11,9 @@ use headroom_model::model::{
 };
 use headroom_model::settings::Effort;
 use headroom_solver::survival::QuorumAndStorage;
-use headroom_text::report::advice::advice;
 use headroom_text::report::verdict;
-use test_support::advice::next_actions;
 
-use test_support::advice::fixes_of;
+use test_support::advice::{advice, fixes_of, next_actions};
 use test_support::simple::{assessment, simple_plan};
 use test_support::wording;
 

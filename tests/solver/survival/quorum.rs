@@ -2,7 +2,8 @@
 
 use headroom_model::base::Status;
 use headroom_model::model::{
-    FailureOrder, FailureUnit, HostState, Plan, PlatformId, QuorumRule, Witness, WitnessPlace,
+    CheckKind, FailureOrder, FailureUnit, HostState, Plan, PlatformId, QuorumRule, Witness,
+    WitnessPlace,
 };
 use headroom_model::settings::Effort;
 use headroom_output::export::exported;
@@ -10,7 +11,7 @@ use headroom_output::report::{self, Options};
 use headroom_solver::cluster::HostIndex;
 use headroom_solver::survival::{Health, Verdict};
 use headroom_text::report::failure::failure;
-use headroom_text::report::{levels, placement, quorum, verdict};
+use headroom_text::report::{quorum, verdict};
 use serde_json::Value;
 
 use test_support::simple::assessment;
@@ -151,13 +152,15 @@ fn two_hosts_without_witness_tolerate_no_failure() {
             QuorumRule::Majority => ["1", "2"],
             _ => ["0", "1"],
         };
-        wording::check(&levels::sentence(assessment.capacity_only(), level), &expected_votes);
+        wording::check(
+            &assessment.summary().check(CheckKind::Quorum).unwrap().reason(),
+            &expected_votes,
+        );
         let outcome = assessment.fail(&[HostIndex(0)], Effort::INTERACTIVE);
         assert_eq!(outcome.standing.votes, Health::Lost);
         let text = failure(&assessment.cluster, &assessment.placement, &outcome);
         assert_eq!(text.status, Status::Broken);
         wording::record(&text.sentence);
-        assert_eq!(placement::placement(assessment.capacity_only()).status, Status::Broken);
     }
 }
 

@@ -1,5 +1,6 @@
 //! The outcome for each VM, and its consistency across outputs.
 
+use headroom_analysis::analysis::chosen_failure::restart_hosts;
 use std::collections::BTreeMap;
 
 use headroom_analysis::analysis::Analysis;
@@ -144,7 +145,11 @@ fn nothing_restarts_without_quorum() {
     let json = restart_plans(&plan);
     assert_eq!(json[0]["verdict"], "fails");
     assert!(vm_names(&json[0]["restarts"]).is_empty(), "{json}");
-    let rows = placement::table(&solved, &solved.placement, EFFORT);
+    let rows = placement::table(
+        &solved.cluster,
+        &solved.placement,
+        &restart_hosts(&solved, &solved.placement),
+    );
     assert!(rows.iter().all(|row| row.restarts_on.is_empty()));
 }
 
@@ -181,7 +186,9 @@ fn all_outputs_report_same_restarts() {
         let plans = json["failoverCapacity"]["restartPlans"].as_array().unwrap();
         let outages = json["outages"]["losses"].as_array().unwrap();
         let rows = restarts::table(Analysis::new(&plan, EFFORT).overview().unwrap());
-        let placement_rows = placement::table(&solved, solved.assumed_placement(), EFFORT);
+        let restart_hosts = restart_hosts(&solved, solved.assumed_placement());
+        let placement_rows =
+            placement::table(&solved.cluster, solved.assumed_placement(), &restart_hosts);
         let timelines = headroom_analysis::outage::timelines(&plan, &solved, EFFORT);
         for ((restart_plan, outage), timeline) in plans.iter().zip(outages).zip(&timelines) {
             let host = restart_plan["failedHost"].as_str().unwrap();

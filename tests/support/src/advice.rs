@@ -4,9 +4,10 @@ use headroom_analysis::advice::fixes::{Action, Fix, RecommendedActions};
 use headroom_analysis::advice::power_off::PowerOffAdvice;
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::SecondPlan;
-use headroom_model::model::{Plan, ProbeVm};
+use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
-use headroom_model::units::Memory;
+use headroom_text::report::advice::describe;
+use headroom_text::report::blocks::TextSection;
 
 /// A search budget that decides most test clusters, and is fast enough for hundreds of them.
 pub const EFFORT: Effort = Effort {
@@ -20,10 +21,9 @@ pub const EFFORT: Effort = Effort {
     ..Effort::INTERACTIVE
 };
 
-/// Makes the plan count headroom in two VM sizes, 8 GiB and 4 GiB.
-pub fn set_two_probe_sizes(plan: &mut Plan) {
-    let size = |gib| ProbeVm { memory: Memory::from_gib(gib), vcpus: 1 };
-    (plan.probe, plan.second_probe) = (Some(size(8)), Some(size(4)));
+/// The text of one topic of the advice.
+pub fn advice(plan: &Plan, topic: &str, effort: Effort) -> Option<TextSection> {
+    describe(&Analysis::new(plan, effort), topic)
 }
 
 /// The fixes that every output lists. `None` if the plan has errors.

@@ -3,7 +3,7 @@
 use std::ops::Deref;
 
 use headroom_assess::assess::variants::Variant;
-use headroom_assess::assess::{Assessment, BestCase, CapacityLevels, CapacityOnly, assess};
+use headroom_assess::assess::{Assessment, BestPlacement, CapacityLevels, CapacityOnly, assess};
 use headroom_model::base::problem::Problem;
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
@@ -16,13 +16,13 @@ pub struct Outcome {
     pub assessment: Option<FullAssessment>,
 }
 
-/// An assessment with the levels beyond its target, and with the complete best case.
+/// An assessment with the levels beyond its target, and with the complete best placement.
 #[derive(Debug, Clone, PartialEq)]
 pub struct FullAssessment {
     pub assessment: Assessment,
     pub levels: Vec<Level>,
     pub variants: Vec<Variant>,
-    pub best_case: BestCase,
+    pub best_placement: BestPlacement,
 }
 
 pub fn assess_fully(plan: &Plan, effort: Effort) -> Outcome {
@@ -31,18 +31,18 @@ pub fn assess_fully(plan: &Plan, effort: Effort) -> Outcome {
         Err(problems) => return Outcome { problems, assessment: None },
     };
     let CapacityLevels { levels, variants } = CapacityLevels::search(plan, &assessment, effort);
-    let best_case = BestCase::search(plan, &assessment, effort);
+    let best_placement = BestPlacement::search(plan, &assessment, effort);
     Outcome {
-        problems: assessment.warnings.iter().chain(&best_case.warning).cloned().collect(),
-        assessment: Some(FullAssessment { assessment, levels, variants, best_case }),
+        problems: assessment.warnings.iter().chain(&best_placement.warning).cloned().collect(),
+        assessment: Some(FullAssessment { assessment, levels, variants, best_placement }),
     }
 }
 
 impl FullAssessment {
     /// The figures of the longer searches.
     pub fn capacity_only(&self) -> CapacityOnly<'_> {
-        let FullAssessment { assessment, levels, variants, best_case } = self;
-        CapacityOnly { assessment, levels, variants, best_case }
+        let FullAssessment { assessment, levels, variants, best_placement } = self;
+        CapacityOnly { assessment, levels, variants, best_placement }
     }
 
     /// The failures that capacity, quorum and storage survive.

@@ -60,9 +60,6 @@ export async function main(bytes: Uint8Array<ArrayBuffer>): Promise<void> {
   const report: Report = assess(plan, { effort: 'interactive', failures: 2, restartPlans: true, moves: true, advice: true, rules: true, schedule: true, outage: true, year: true });
   const worst = report.answers?.failoverCapacity.levels.at(-1)?.worst;
   if (worst?.reason) console.log(worst.hosts.join(), worst.firstLeftOver, why(worst.reason));
-  for (const { failures, classes, smallestHost } of report.answers?.advice?.hostsToBuy ?? []) {
-    console.log(failures, classes.map(({ enough, tooFew }) => `${tooFew}–${enough}`).join(), smallestHost?.enoughMib);
-  }
   for (const { name, says, yesUpTo, figures } of report.answers?.rules?.rules ?? []) {
     console.log(name, says === 'yes' ? yesUpTo : null, figures.map(({ heads }) => heads.join()).join());
   }
@@ -72,18 +69,17 @@ export async function main(bytes: Uint8Array<ArrayBuffer>): Promise<void> {
   console.log(totalBand.lowSeconds, totalBand.highSeconds ?? 'never', mattersMost === 'patchTime', fallBack.join(), away[0]?.band.likelySeconds);
   for (const { host, priorities } of outages?.losses ?? []) console.log(host, priorities.at(-1)?.lastSeconds, priorities.at(-1)?.lastBand.highSeconds);
   for (const { method, nines, ninesLow, ninesHigh, formulas } of year?.methods ?? []) console.log(method, nines, ninesLow, ninesHigh, formulas[0]?.formula);
-  const { frontier, growth } = report.answers?.advice ?? {};
-  console.log(frontier?.points.at(-1)?.atLeast, growth?.holdsUntil?.month, growth?.endsIn?.vms);
+  const { growth } = report.answers?.advice ?? {};
+  console.log(growth?.verifiedUntil?.month, growth?.endsIn?.vms);
   for (const { live, unplanned } of migrationTimes(plan).answer?.vms ?? []) {
     if (live?.outcome === 'doesNotConverge') console.log(live.stall.kind, live.neededMegabytesPerSecond);
     else if (live?.outcome === 'postCopy') console.log(live.totalSeconds, live.atRiskSeconds);
     else if (live) console.log(live.totalSeconds, live.rounds);
     console.log(unplanned?.outageSeconds);
   }
-  const moves = report.answers?.moves;
+  const moves = report.answers?.checkedMoves;
   for (const { vms, from, to, way } of moves?.steps ?? []) console.log(vms.join(), from, to, way);
-  if (moves?.proof?.kind === 'room') console.log(moves.movesAtLeast, moves.proof.vm, moves.proof.places);
-  const headroom: number | undefined = placement(plan).answer?.headroom.atLeast;
+  const headroom: number | undefined = placement(plan).answer?.headroom.vms;
   const tolerated: number | null | undefined = failoverCapacity(plan).answer?.tolerated;
   console.log(headroom, tolerated, report.policy.tolerate.value + 1);
   const paused: number | null | undefined = estimate({ memoryMib: 65536, workload: 'idle' }).live.downtime?.likelySeconds;

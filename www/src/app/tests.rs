@@ -259,7 +259,7 @@ fn full_report_preview_limits_its_row_count() {
         });
         html.matches("<tr").count() + html.matches("class=\"lane").count()
     };
-    let topic_keys = ["night", "outage", "year", "worth", "frontier", "rules", "readiness"];
+    let topic_keys = ["night", "outage", "year", "worth", "rules", "readiness"];
     let total: usize = topic_keys.into_iter().map(count_rows).sum();
     // This keeps the total, including the host map and the other views, within 600 rows.
     assert!((100..400).contains(&total), "{total} rows");

@@ -37,7 +37,7 @@ const CHART_COMMANDS: &[Command] = &[Command::Save, Command::Png];
 const GROUPS: [&str; 4] = ["Documents and tables", "Scripts", "Charts", "Proofs"];
 
 /// The export kinds that are charts.
-const CHARTS: [&str; 12] = [
+const CHARTS: [&str; 11] = [
     "hosts",
     "levels",
     "pairs",
@@ -48,7 +48,6 @@ const CHARTS: [&str; 12] = [
     "outage",
     "year",
     "growth",
-    "frontier",
     "rules",
 ];
 

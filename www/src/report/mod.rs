@@ -192,12 +192,12 @@ impl ReportAnswers {
 
     fn new(overview: Overview, by_capacity: CapacityOnly) -> ReportAnswers {
         let (plan, policy) = (overview.plan(), overview.analysis().policy());
-        let CapacityOnly { assessment, levels, best_case, .. } = by_capacity;
+        let CapacityOnly { assessment, levels, best_placement, .. } = by_capacity;
         let cluster = &assessment.cluster;
         let worst = assessment.capacity_in(levels).1.and_then(|level| level.worst.as_ref());
         let worst_reason = worst.and_then(|worst| worst.reason.as_ref());
         let probe_vm = probe(plan, policy);
-        let refutation = match &best_case.planned {
+        let refutation = match &best_placement.planned {
             Answer::Impossible(refutation) => refutation_proof(cluster, refutation, usize::MAX),
             _ => Vec::new(),
         };

@@ -9,7 +9,7 @@ use super::board::{Board, Layout};
 use headroom_analysis::advice::moves::time_ranges;
 use headroom_analysis::advice::recommendation::{Advised, Route};
 use headroom_analysis::advice::transition::Transition;
-use headroom_analysis::analysis::chosen_failure::TABLE_EFFORT;
+use headroom_analysis::analysis::chosen_failure::restart_hosts;
 use headroom_analysis::analysis::{Analysis, PlacementGoal, Unchanged};
 use headroom_assess::assess::Basis;
 use headroom_assess::assess::checks::Summary;
@@ -132,7 +132,8 @@ impl PlacementReport {
             layout: Shared::new(Layout::new(&shown)),
             moved_plan: change.map(|change| Shared::new(change.plan().clone())),
         });
-        let rows = placement::table(assessment, &shown, TABLE_EFFORT);
+        let rows =
+            placement::table(&assessment.cluster, &shown, &restart_hosts(assessment, &shown));
         Some(PlacementReport {
             recommendation: Recommendation::new(analysis)?,
             moves: fewest.ok().and_then(|change| MoveList::new(analysis, change)),
@@ -183,7 +184,7 @@ fn vm_table(rows: Vec<PlacementRow>, has_current: bool, has_proposal: bool) -> T
 impl MoveList {
     fn new(analysis: &Analysis, change: &Advised) -> Option<MoveList> {
         let Route { plan, assessment, moves, .. } = change.route()?;
-        let (text, steps) = (moves_with_status(analysis)?, &moves.steps);
+        let ((_, text), steps) = (moves_with_status(analysis)?, &moves.steps);
         let mut sampler = RangeSampler::from_plan(plan);
         let estimates = steps
             .iter()

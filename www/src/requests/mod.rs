@@ -10,7 +10,7 @@
 //! | [`failure`] | The worst failure and the list of failures |
 //! | [`topics`] | Results calculated when their view opens |
 //! | [`placement`] | Proposed placements and the fewest moves |
-//! | [`growth`] | The ways to raise the headroom, and the best case |
+//! | [`growth`] | The ways to raise the headroom |
 //! | [`what_if`] | Adding VMs, and hosts that fail or leave |
 //! | [`checks`] | Storage capacity and readiness |
 //! | [`plan_io`] | Links, plan files and exports |

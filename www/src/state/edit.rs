@@ -49,9 +49,6 @@ pub enum Edit {
     ResolveNote(usize),
     /// Sets the VM size in which headroom is counted. `None` selects the most common size.
     SetProbe(Option<ProbeVm>),
-    /// Sets a second probe VM size. `None` selects the most common size other than the first
-    /// probe's.
-    SetSecondProbe(Option<ProbeVm>),
     /// Sets the monthly growth in the number of VMs. `None` means no growth.
     SetGrowth(Option<Percent>),
     /// Sorts hosts or VMs by a column.
@@ -129,7 +126,6 @@ impl Edit {
             Edit::Assign(rule, vms, is_member) => rule.assign(plan, vms, *is_member),
             Edit::ResolveNote(index) => resolve_note(plan, *index),
             Edit::SetProbe(probe) => plan.probe = *probe,
-            Edit::SetSecondProbe(probe) => plan.second_probe = *probe,
             Edit::SetGrowth(growth) => plan.growth_per_month = *growth,
             Edit::Sort(table, path) => table.sort(plan, path),
             Edit::SetInRows(table, rows, path, text) => {

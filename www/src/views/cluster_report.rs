@@ -33,10 +33,9 @@ use crate::state::sizing::is_only_sizing;
 const MAX_WARNINGS: usize = 2;
 
 /// The appendices that no view shows, each with its key in the URL, its title and its topics.
-const TOPIC_APPENDICES: [(&str, &str, &[&str]); 6] = [
+const TOPIC_APPENDICES: [(&str, &str, &[&str]); 5] = [
     ("hosts", "Host failures", &["pairs", "outage"]),
     ("year", "Yearly downtime", &["year"]),
-    ("frontier", "Two VM sizes", &["frontier"]),
     ("worth", "Value of a spare host", &["worth"]),
     ("off", "Hosts to power off", &["off"]),
     ("rules", "Vendor rules", &["rules"]),
@@ -67,9 +66,6 @@ pub fn report(page: Page<'_>) -> Html {
     html! {
         <Printable>
             { toolbar(page, &appendices) }
-            if selected.clone().any(|appendix| appendix.key == "frontier") {
-                <div class="card no-print">{ super::growth::second_size(page, answers) }</div>
-            }
             <article class="card one-pager">
                 <div class="answer-title">{ letterhead(name.unwrap_or("Unnamed cluster"), &subtitle) }{ summary_pill(page.model, answers) }</div>
                 { age_warning(once(&**plan)) }

@@ -8,10 +8,10 @@
 
 use headroom_assess::assess::Assessment;
 use headroom_model::edit::BuiltStorage;
-use headroom_model::edit::{admit_hosts, mean_disks, move_to};
+use headroom_model::edit::{admit_hosts, move_to};
 use headroom_model::model::{
-    Disk, FailureUnit, HostGroup, HostState, NEW_HOST_PREFIX, PlacementRule, Plan, ProbeVm,
-    RuleKind, VmGroup, member_name,
+    Disk, FailureUnit, HostGroup, HostState, NEW_HOST_PREFIX, PlacementRule, Plan, RuleKind,
+    VmGroup, member_name,
 };
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::units::DiskSpace;
@@ -195,27 +195,6 @@ pub fn with_hosts_in(
     }
     storage.restore(&mut plan);
     admit_hosts(&mut plan, first..usize::MAX);
-    plan
-}
-
-/// The plan with `count` additional VMs of one size, without placement rules.
-///
-/// Each uses the average disk space of the existing VMs.
-pub fn with_vms(plan: &Plan, size: ProbeVm, count: u32) -> Plan {
-    let mut plan = plan.clone();
-    if count > 0 {
-        // The measured CPU load belongs to the existing VMs, and the new ones add to it.
-        plan.pin_cpu_load();
-        let (disks, gpu_parts) = (mean_disks(&plan), plan.gpus_of_new_vm(size));
-        // A plain push would double the allocation of a list that may be very long.
-        plan.vms.reserve_exact(1);
-        plan.vms.push(VmGroup {
-            count,
-            disks,
-            gpu_parts,
-            ..VmGroup::new("further", size.memory, size.vcpus)
-        });
-    }
     plan
 }
 

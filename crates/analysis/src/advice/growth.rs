@@ -8,14 +8,12 @@
 //! There are two stages. `forecast` finds the months in which some placement fits all VMs.
 //! `Growth::verify` then applies the rule for all advice to those months, without moving existing VMs.
 
-use super::bracket::{Bracket, Side, bisect};
-use super::change::{tolerating, with_hosts};
-use super::host_classes::host_classes;
+use super::bracket::{Bracket, BracketEnd, Side, bisect};
 pub use super::projection::{MAX_MONTHS, added_vms, grown};
-use headroom_assess::assess::checks::{Check, SummaryStatus};
+use headroom_assess::assess::checks::{Check, Summary, SummaryStatus};
 use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
 use headroom_model::model::bounds::MAX_VMS;
-use headroom_model::model::{HostGroup, Plan};
 use headroom_model::settings::Effort;
 use headroom_model::units::Percent;
 use headroom_solver::packing::budget;
@@ -40,12 +38,13 @@ pub struct Growth {
     pub vms: u64,
     /// The last month in the search range.
     pub most: u32,
-    /// The hosts are proved to suffice in the month `below`, and not to suffice in the month
-    /// `above`.
+    /// The bounds by capacity alone, which limit the months to verify. Some placement fits the VMs
+    /// of the month `below`, and none those of the month `above`.
     pub months: Bracket,
     /// The last month found in which no check fails or is worse than now, with its verdict. No existing VM moves.
-    /// Always `None` in [`GrowthAlternatives`].
     pub verified: Option<(u32, Assessed)>,
+    /// The first check that does not pass now, although the VMs fit.
+    pub present_concern: Option<Check>,
     /// The check that rules out the month after that one, although the VMs fit.
     pub limiting_check: Option<Check>,
     /// Why that month is ruled out. The reason may be a margin instead of a check.
@@ -58,8 +57,9 @@ impl Growth {
         let Some(last_month) = self.months.below.as_ref().map(|bound| bound.number) else { return };
         let Some(assessment) = assess_current(plan, effort).ok() else { return };
         let summary = assessment.summary();
+        self.present_concern = summary.concerns().next().cloned();
         if summary.status == SummaryStatus::NotSafe {
-            self.limiting_check = summary.concerns().next().cloned();
+            self.limiting_check.clone_from(&self.present_concern);
             return;
         }
         let baseline = Baseline::new(plan, &assessment, effort);
@@ -86,6 +86,18 @@ impl Growth {
             return self.months.above.as_ref().map(|end| end.number);
         }
         Some(self.verified.as_ref().map_or(0, |(month, _)| month + 1))
+    }
+
+    /// The last month up to which the cluster is Safe or Tight, with its verdict. `None` if it is neither now.
+    pub fn last_safe_month(&self) -> Option<(u32, &Summary)> {
+        let (month, outcome) = self.verified.as_ref()?;
+        outcome.summary.status.recovers().then_some((*month, &outcome.summary))
+    }
+
+    /// The proof that no placement fits the VMs of the month [`Growth::end`], if that ends the growth.
+    pub fn full_month(&self) -> Option<&BracketEnd> {
+        let is_by_capacity = self.limiting_check.is_none() && self.rejection.is_none();
+        self.months.above.as_ref().filter(|_| is_by_capacity)
     }
 
     /// How many VMs there are in a month.
@@ -161,7 +173,7 @@ pub fn growth(plan: &Plan, effort: Effort) -> Option<Growth> {
 }
 
 /// [`growth`] without [`Growth::verified`].
-pub(super) fn forecast(plan: &Plan, effort: Effort) -> Option<Growth> {
+fn forecast(plan: &Plan, effort: Effort) -> Option<Growth> {
     let per_month = plan.growth_per_month?;
     let failures = validate::cluster(plan)?.failures;
     let vms = plan.vm_count();
@@ -188,41 +200,8 @@ pub(super) fn forecast(plan: &Plan, effort: Effort) -> Option<Growth> {
         most: last_month,
         months,
         verified: None,
+        present_concern: None,
         limiting_check: None,
         rejection: None,
-    })
-}
-
-/// Growth forecasts for variations of the plan.
-#[derive(Debug, Clone, PartialEq)]
-pub struct GrowthAlternatives {
-    /// The forecasts for tolerating zero, one or two failures, except for the plan's own target.
-    pub failures: Vec<Growth>,
-    /// The largest host class, and the forecast with one more such host. `None` if there is no
-    /// class.
-    pub one_more: Option<(HostGroup, Growth)>,
-}
-
-/// Forecasts growth for other failure targets, and with one more host. Returns `None` if the plan
-/// has errors or no growth rate.
-pub fn growth_alternatives(
-    plan: &Plan,
-    failures: u32,
-    effort: Effort,
-) -> Option<GrowthAlternatives> {
-    budget::shared(effort, || other_forecasts(plan, failures, effort))
-}
-
-fn other_forecasts(plan: &Plan, failures: u32, effort: Effort) -> Option<GrowthAlternatives> {
-    let effort = quick_effort(effort);
-    let others = (0..=2).filter(|tolerated| *tolerated != failures);
-    let others = others.map(|tolerated| forecast(&tolerating(plan, tolerated), effort));
-    let template = host_classes(plan).into_iter().max_by_key(|host| host.memory);
-    Some(GrowthAlternatives {
-        failures: others.collect::<Option<_>>()?,
-        one_more: template.and_then(|template| {
-            let growth = forecast(&with_hosts(plan, &template, 1), effort)?;
-            Some((template, growth))
-        }),
     })
 }

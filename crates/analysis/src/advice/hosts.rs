@@ -1,5 +1,7 @@
 //! Finds how many hosts of each class must be bought to tolerate k failures, by bisection.
 //!
+//! The result is a candidate for a fix, which all checks then judge. It is never shown by itself.
+//!
 //! A class is a set of hosts that differ only in name, location and price. An additional host never
 //! reduces capacity, because it can stay empty, and a failure that includes it takes fewer of the
 //! others. If fault domains fail, each host joins an existing one, or a new one if no number is
@@ -8,25 +10,17 @@
 //! Invariant: a sufficient number comes with a placement, and an insufficient one is ruled out by
 //! capacity, quorum, storage or a platform limit.
 
-use headroom_assess::assess::checks::{Check, CheckState};
-use headroom_model::model::{HostGroup, HostState, Plan};
-use headroom_model::settings::{EffectivePolicy, Effort};
+use headroom_model::model::{HostGroup, Plan};
+use headroom_model::settings::Effort;
 use headroom_solver::cluster::Dimension;
-use headroom_solver::packing::budget;
 use headroom_solver::placement::Answer;
 use headroom_solver::survival::Health;
-use headroom_solver::survival::quorum::{Quorum, Remedy};
-use headroom_solver::validate::max_hosts;
 
 use super::bracket::{Bracket, BracketEnd, Side, bisect_from};
-use super::change::{is_in_service, tolerating, with_hosts, with_hosts_in};
+use super::change::with_hosts;
 use super::domains::{Domains, MAX_NEW_DOMAINS};
 use super::host_classes::host_classes;
 use super::mix::{Mix, cheapest_mix};
-use super::purchase_verdict;
-use super::recommendation::Assessed;
-use super::recommendation::assess_current;
-use super::smallest::{SmallestHost, smallest_host};
 use super::{Trial, purchase_side, quick_effort};
 
 /// The maximum number of host classes to evaluate, starting with the largest hosts.
@@ -49,17 +43,6 @@ pub struct Purchases {
     /// The cheapest mix of classes. `None` if fewer than two have a price, or if fault domains or
     /// sites fail.
     pub cheapest: Option<Mix>,
-    /// The number of classes that were not evaluated.
-    pub other_classes: usize,
-    /// The platform's maximum number of hosts per cluster, if known.
-    pub supported: Option<u32>,
-    /// The least memory with which one additional host is enough. `None` if the current hosts are
-    /// enough.
-    pub smallest: Option<SmallestHost>,
-    /// The plan with the [advised](Purchases::advised) hosts, assessed for these failures, and whether VMs move in it.
-    pub outcome: Option<(Assessed, bool)>,
-    /// A check that passes now and would not with those hosts. The purchase then has no `outcome`.
-    pub broken_check: Option<Check>,
 }
 
 /// The number of additional hosts of one class that the cluster needs.
@@ -67,74 +50,8 @@ pub struct Purchases {
 pub struct ClassPurchase {
     /// A template host of the class. Its name and count are meaningless.
     pub like: HostGroup,
-    /// The largest number of additional hosts in the search range.
-    pub most: u32,
     /// The host count `below` is proved insufficient, and `above` is proved sufficient.
     pub hosts: Bracket,
-}
-
-/// Finds the purchases for the plan's failure target, and for one more failure. The result is empty
-/// if the plan has errors.
-///
-/// ```
-/// use headroom_analysis::advice::hosts_to_buy;
-/// use headroom::settings::Effort;
-/// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
-/// # use headroom::units::Memory;
-/// // Three hosts of 64 GiB, twelve VMs of 8 GiB.
-/// let mut plan = Plan::empty("Branch office", PlatformId::Proxmox);
-/// plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("node", Memory::from_gib(64), 16) });
-/// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
-/// let purchases = hosts_to_buy(&plan, Effort::THOROUGH);
-/// // For one failure nothing has to be bought; for two, something has.
-/// assert!(purchases[0].classes.is_empty() && !purchases[1].classes.is_empty());
-/// ```
-pub fn hosts_to_buy(plan: &Plan, effort: Effort) -> Vec<Purchases> {
-    hosts_to_buy_with(plan, effort, &|failures| search_classes(plan, failures, effort))
-}
-
-/// Like [`hosts_to_buy`], but `search` supplies the result of [`search_classes`] for a number of
-/// failures.
-pub(crate) fn hosts_to_buy_with(
-    plan: &Plan,
-    effort: Effort,
-    search: &dyn Fn(u32) -> Option<ClassSearch>,
-) -> Vec<Purchases> {
-    let Some(cluster) = headroom_solver::validate::cluster(plan) else {
-        return hosts_needed(plan, effort);
-    };
-    let failures = [cluster.failures, cluster.failures.saturating_add(1)];
-    let results = budget::shared(effort, || {
-        failures.map(|failures| Some(search(failures)?.finish(plan, effort)))
-    });
-    results.into_iter().flatten().collect()
-}
-
-/// Sizes a plan that has VMs but no host in service. Every host class in the plan is a candidate,
-/// whatever its count and state. The result is empty if a host is in service.
-pub fn hosts_needed(plan: &Plan, effort: Effort) -> Vec<Purchases> {
-    let mut catalog = plan.clone();
-    for group in &mut catalog.hosts {
-        (group.count, group.state) = (1, HostState::InService);
-    }
-    let classes = host_classes(&catalog);
-    let hostless = Plan { hosts: Vec::new(), ..plan.clone() };
-    let needs_all_hosts = !plan.hosts.iter().any(is_in_service) && plan.vm_count() > 0;
-    let Some(largest) = classes.first().filter(|_| needs_all_hosts) else {
-        return Vec::new();
-    };
-    let tolerate = EffectivePolicy::from_plan(plan).tolerate.value;
-    let find = |failures| {
-        let mut purchases = Purchases {
-            other_classes: classes.len().saturating_sub(MAX_CLASSES),
-            ..Purchases::for_hostless_plan(&hostless, largest, failures, effort)?
-        };
-        purchases.evaluate_classes(&classes, &hostless, &catalog, effort);
-        purchases.outcome = purchases.assess_advised(&hostless, effort);
-        Some(purchases)
-    };
-    let results = budget::shared(effort, || [tolerate, tolerate.saturating_add(1)].map(find));
-    results.into_iter().flatten().collect()
 }
 
 /// The number of hosts like `template` that a plan without hosts needs to survive any `failures`
@@ -156,42 +73,9 @@ pub(super) fn hosts_needed_of_class(
     ))
 }
 
-/// Finds the hosts to buy to survive any `failures` failures. Returns `None` if the plan has
-/// errors.
+/// Finds the hosts with which capacity, quorum and storage survive any `failures` failures. Returns
+/// `None` if the plan has errors.
 pub fn purchases(plan: &Plan, failures: u32, effort: Effort) -> Option<Purchases> {
-    budget::shared(effort, || Some(search_classes(plan, failures, effort)?.finish(plan, effort)))
-}
-
-/// The number of hosts of each class, and the fault domains that they are bought for.
-#[derive(Clone)]
-pub(crate) struct ClassSearch {
-    pub(super) purchases: Purchases,
-    domains: Domains,
-}
-
-impl ClassSearch {
-    /// Adds the verdict and the smallest single host.
-    fn finish(self, plan: &Plan, effort: Effort) -> Purchases {
-        let ClassSearch { mut purchases, domains } = self;
-        purchases.outcome = purchases.assess_advised(plan, effort);
-        purchases.broken_check = purchases.find_broken_check(plan, effort);
-        purchases.outcome.take_if(|_| purchases.broken_check.is_some());
-        if let Some(largest) = purchases.classes.first() {
-            let template = &largest.like;
-            purchases.smallest =
-                smallest_host(plan, purchases.failures, template, &domains, effort);
-        }
-        purchases
-    }
-}
-
-/// [`purchases`] without the smallest host, which takes longer than everything else.
-pub(super) fn purchases_by_class(plan: &Plan, failures: u32, effort: Effort) -> Option<Purchases> {
-    search_classes(plan, failures, effort).map(|search| search.purchases)
-}
-
-/// Like [`purchases_by_class`], but also returns the fault domains that the hosts are bought for.
-pub(super) fn search_classes(plan: &Plan, failures: u32, effort: Effort) -> Option<ClassSearch> {
     let current = Trial::run(plan, failures, effort)?;
     let mut purchases = Purchases {
         failures,
@@ -200,20 +84,14 @@ pub(super) fn search_classes(plan: &Plan, failures: u32, effort: Effort) -> Opti
         classes: Vec::new(),
         in_new_places: None,
         cheapest: None,
-        other_classes: 0,
-        supported: max_hosts(plan),
-        smallest: None,
-        outcome: None,
-        broken_check: None,
     };
     if purchase_side(&purchases.now) == Side::Above {
-        return Some(ClassSearch { purchases, domains: Domains::with_new(plan, 0) });
+        return Some(purchases);
     }
     let all_classes = host_classes(plan);
-    purchases.other_classes = all_classes.len().saturating_sub(MAX_CLASSES);
-    let domains = purchases.evaluate_classes(&all_classes, plan, plan, effort);
+    let domains = purchases.evaluate_classes(&all_classes, plan, effort);
     purchases.in_new_places = purchases.fewer_in_new_domains(plan, &domains, effort);
-    Some(ClassSearch { purchases, domains })
+    Some(purchases)
 }
 
 impl Purchases {
@@ -232,35 +110,13 @@ impl Purchases {
             classes: Vec::new(),
             in_new_places: None,
             cheapest: None,
-            other_classes: 0,
-            supported: max_hosts(hostless),
-            smallest: None,
-            outcome: None,
-            broken_check: None,
         })
     }
 
     /// Whether nothing has to be bought. The VMs and disks fit, and if quorum or storage is lost,
     /// more hosts would not prevent that.
     pub fn needs_no_purchase(&self) -> bool {
-        !self.has_no_host && self.classes.is_empty() && self.has_capacity()
-    }
-
-    /// Whether only quorum is lost, and a new or relocated witness keeps it without more hosts.
-    pub fn witness_suffices(&self) -> bool {
-        let (cluster, health) = (&self.now.cluster, self.now.health());
-        let loses_only_quorum = health.votes == Health::Lost && health.data != Health::Lost;
-        let keeps_quorum = || match Quorum::from_cluster(cluster).remedy() {
-            Remedy::Witness(_, tolerated) | Remedy::ThirdPlace(tolerated) => {
-                tolerated >= Some(self.failures)
-            }
-            Remedy::TellPlace | Remedy::BringBack | Remedy::Hosts => false,
-        };
-        !self.has_no_host
-            && loses_only_quorum
-            && self.has_capacity()
-            && cluster.exceeded_limit().is_none()
-            && keeps_quorum()
+        self.classes.is_empty() && self.has_capacity()
     }
 
     /// Whether there is capacity for all VMs and their disks.
@@ -286,32 +142,13 @@ impl Purchases {
         })
     }
 
-    fn assess_advised(&self, plan: &Plan, effort: Effort) -> Option<(Assessed, bool)> {
-        let (class, BracketEnd { number, tried: trial }) = self.advised()?;
-        let plan = match trial.domains.as_slice() {
-            [] => with_hosts(plan, &class.like, *number),
-            domains => with_hosts_in(plan, &class.like, trial.cluster.failure_unit, domains),
-        };
-        purchase_verdict::assess(&plan, trial, effort)
-    }
-
-    /// A check that currently passes, but would not after the advised purchase.
-    fn find_broken_check(&self, plan: &Plan, effort: Effort) -> Option<Check> {
-        let after = &self.outcome.as_ref()?.0.summary;
-        after.concerns().next()?;
-        let before = assess_current(&tolerating(plan, self.failures), effort).ok()?.summary();
-        let mut concerns = after.concerns();
-        concerns.find(|check| before.state(check.kind) == CheckState::Pass).cloned()
-    }
-
     /// Fills `self.classes` for the largest of `all_classes`, and returns the domains that the
-    /// hosts join. These are the fault domains of `catalog`, plus new ones if no number of hosts is
+    /// hosts join. These are the fault domains of the plan, plus new ones if no number of hosts is
     /// enough otherwise.
     fn evaluate_classes(
         &mut self,
         all_classes: &[HostGroup],
         plan: &Plan,
-        catalog: &Plan,
         effort: Effort,
     ) -> Domains {
         let search_all = |domains: &Domains| -> Vec<ClassPurchase> {
@@ -333,23 +170,23 @@ impl Purchases {
                 has_quorum || domains.is_empty() || all_classes.first().is_some_and(keeps_quorum);
             may_help.then(|| search_all(domains))
         };
-        let mut domains = Domains::with_new(catalog, 0);
+        let mut domains = Domains::with_new(plan, 0);
         let mut classes = search_if_viable(&domains);
         if !classes.as_deref().is_some_and(has_solution) && !domains.is_empty() {
             let mut with_new = (1..=MAX_NEW_DOMAINS).filter_map(|new_count| {
-                let domains = Domains::with_new(catalog, new_count);
+                let domains = Domains::with_new(plan, new_count);
                 Some((search_if_viable(&domains)?, domains))
             });
             match with_new.find(|(classes, _)| has_solution(classes)) {
                 Some(solution) => (classes, domains) = (Some(solution.0), solution.1),
                 // No host helps where only quorum or storage is lost, which is reported with the capacity result.
-                None if self.has_capacity() && !self.has_no_host => classes = Some(Vec::new()),
+                None if self.has_capacity() => classes = Some(Vec::new()),
                 None => {}
             }
         }
         self.classes = classes.unwrap_or_else(|| search_all(&domains));
         if domains.is_empty() {
-            self.find_cheapest_mix(all_classes, plan, effort);
+            self.find_cheapest_mix(plan, effort);
         }
         domains
     }
@@ -377,15 +214,13 @@ impl Purchases {
     }
 
     /// Sets `self.cheapest` from the classes that have a price.
-    fn find_cheapest_mix(&mut self, all_classes: &[HostGroup], plan: &Plan, effort: Effort) {
+    fn find_cheapest_mix(&mut self, plan: &Plan, effort: Effort) {
         let single_class_counts = self.classes.iter().filter_map(|class| {
             let sufficient = class.hosts.above.as_ref()?;
             Some((&class.like, sufficient.number))
         });
         let single_class_counts: Vec<(&HostGroup, u32)> = single_class_counts.collect();
-        let priced = all_classes.iter().filter(|class| class.price.is_some());
-        self.cheapest =
-            cheapest_mix(plan, &single_class_counts, priced.count(), self.failures, effort);
+        self.cheapest = cheapest_mix(plan, &single_class_counts, self.failures, effort);
     }
 
     /// For a plan without hosts, estimates the largest host count whose total memory is
@@ -428,6 +263,6 @@ impl Purchases {
             let per_domain = above.tried.domains.iter().map(|(_, hosts)| hosts);
             above.number = per_domain.sum();
         }
-        ClassPurchase { like: template.clone(), most: max_hosts, hosts }
+        ClassPurchase { like: template.clone(), hosts }
     }
 }

@@ -3,8 +3,7 @@
 //! More hosts of one class never require more of the other. Each step adds one host of the first
 //! class and removes as many of the second as possible. The cheapest mix lies on this boundary.
 //!
-//! Invariant: the result passed a trial. It is marked as cheapest only if every priced class was
-//! compared, and every rejected mix was proved infeasible.
+//! Invariant: the result passed a trial.
 //!
 //! This applies only if hosts fail independently. With fault domains, the hosts of each class are
 //! already distributed.
@@ -26,8 +25,6 @@ pub struct Mix {
     pub hosts: Vec<(HostGroup, u32)>,
     /// The total price.
     pub price: u64,
-    /// Whether every cheaper mix of two priced classes is proved insufficient.
-    pub is_cheapest: bool,
 }
 
 impl Mix {
@@ -36,7 +33,6 @@ impl Mix {
         Mix {
             price: total_price(&hosts),
             hosts: used.map(|(template, count)| (template.clone(), count)).collect(),
-            is_cheapest: true,
         }
     }
 }
@@ -50,18 +46,16 @@ fn total_price(hosts: &[(&HostGroup, u32)]) -> u64 {
 
 /// The cheapest mix that survives any `failures` failures. `single_class_counts` has each class
 /// with a host count that is enough by itself. Returns `None` if fewer than two classes have a
-/// price. `priced_classes` counts all classes that have a price, including those not listed.
+/// price.
 pub(super) fn cheapest_mix(
     plan: &Plan,
     single_class_counts: &[(&HostGroup, u32)],
-    priced_classes: usize,
     failures: u32,
     effort: Effort,
 ) -> Option<Mix> {
     let priced = single_class_counts.iter().filter(|(template, _)| template.price.is_some());
     let priced: Vec<(&HostGroup, u32)> = priced.copied().collect();
     let mut best: Option<Mix> = None;
-    let mut is_proved = priced.len() == priced_classes;
     for (index, first) in priced.iter().enumerate() {
         for second in priced.iter().skip(index + 1) {
             let mut staircase = Staircase {
@@ -70,14 +64,12 @@ pub(super) fn cheapest_mix(
                 failures,
                 effort: quick_effort(effort),
                 trials_left: MAX_TRIALS,
-                is_proved: true,
             };
             let cheaper = staircase.walk([first.1, second.1], best.as_ref().map(|best| best.price));
-            is_proved &= staircase.is_proved;
             best = cheaper.or(best);
         }
     }
-    best.map(|best| Mix { is_cheapest: is_proved, ..best })
+    best
 }
 
 /// A walk along the boundary between sufficient and insufficient mixes of two classes.
@@ -87,8 +79,6 @@ struct Staircase<'a> {
     failures: u32,
     effort: Effort,
     trials_left: u32,
-    /// Whether every mix rejected so far was proved insufficient.
-    is_proved: bool,
 }
 
 impl Staircase<'_> {
@@ -121,10 +111,6 @@ impl Staircase<'_> {
             _ => Trial::run(&extended, self.failures, self.effort),
         };
         self.trials_left = self.trials_left.saturating_sub(1);
-        let side = trial.as_ref().map_or(Side::Undecided, purchase_side);
-        // A plan without hosts fails validation, but is certainly insufficient.
-        let has_no_hosts = counts == [0, 0] && self.plan.hosts.is_empty();
-        self.is_proved &= side != Side::Undecided || has_no_hosts;
-        side == Side::Above
+        trial.is_some_and(|trial| purchase_side(&trial) == Side::Above)
     }
 }

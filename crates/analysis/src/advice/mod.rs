@@ -6,10 +6,8 @@
 //!
 //! | Module | Result |
 //! |---|---|
-//! | [`hosts`] | The hosts to buy, for each class |
+//! | [`hosts`] | The hosts that are enough by capacity, as candidates for a fix |
 //! | `mix` | The cheapest mix of host classes |
-//! | [`smallest`] | The least memory of a single additional host |
-//! | [`frontier()`] | The combinations of two VM sizes that fit |
 //! | [`growth()`] | The month in which the cluster is full |
 //! | [`moves`] | The fewest moves by capacity, with a lower bound |
 //! | [`start`] | The best host for a new VM |
@@ -21,7 +19,6 @@
 //! | [`headroom`] | The VMs that can be added with no other change |
 //! | [`recommendation`] | Changes, and the verdict after them |
 //! | `relocation` | The moves after which every check passes |
-//! | `purchase_verdict` | The verdict with the hosts to buy |
 //! | [`change`] | Modified plans |
 //! | [`transition`] | The moves and hardware between two plans |
 //! | [`link_speeds`] | One migration at several link speeds |
@@ -34,7 +31,6 @@ pub mod change;
 mod domains;
 pub(crate) mod drains;
 pub mod fixes;
-pub mod frontier;
 pub mod growth;
 pub mod headroom;
 pub(crate) mod host_classes;
@@ -48,13 +44,11 @@ pub mod power_off;
 pub(crate) mod preferences;
 mod projection;
 pub(crate) mod protection;
-mod purchase_verdict;
 pub mod recommendation;
 pub(crate) mod relocation;
 pub mod reversal;
 pub mod shared;
 mod site_needs;
-pub mod smallest;
 pub mod spare_value;
 pub mod start;
 pub mod transition;
@@ -62,11 +56,7 @@ pub mod transition;
 pub use bracket::{Bracket, BracketEnd};
 pub use change::is_new;
 pub use fixes::RecommendedActions;
-pub use frontier::{Frontier, frontier};
-pub use growth::{Growth, growth, growth_alternatives};
-pub use hosts::{Purchases, hosts_to_buy, purchases};
-pub use mix::Mix;
-pub use smallest::SmallestHost;
+pub use growth::{Growth, growth};
 pub use spare_value::{CostComparison, compare_costs};
 
 use headroom_assess::assess::tested_placement;

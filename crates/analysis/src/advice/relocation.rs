@@ -209,9 +209,7 @@ fn capacity_moves(
 ) -> Option<(Placement, Option<Moves>)> {
     let cluster = with_provisional_hosts(cluster)?;
     match fewest_moves(&cluster, planned, times, effort) {
-        Advice::Moves(moves) if moves.refuted.is_none() => {
-            Some((moves.leads_to(&cluster), Some(moves)))
-        }
+        Advice::Moves(moves) => Some((moves.leads_to(&cluster), Some(moves))),
         Advice::Safe if cluster.apart.is_empty() => Some((Placement::given(&cluster), None)),
         _ => None,
     }

@@ -11,14 +11,14 @@ use headroom_model::settings::Effort;
 use headroom_solver::packing::budget;
 
 use super::growth::{Growth, growth};
-use super::hosts::{ClassSearch, search_classes};
+use super::hosts::{Purchases, purchases};
 use super::relocation::{NoRelocation, Relocation, relocate_keeping_rules};
 
 /// The results so far. All calls must be for the same plan.
 #[derive(Default)]
 pub(crate) struct SharedSearches {
     relocation: Memo<(u32, Effort), Result<Relocation, NoRelocation>>,
-    purchases: Memo<(u32, Effort), Option<ClassSearch>>,
+    purchases: Memo<(u32, Effort), Option<Purchases>>,
     growth: Memo<Effort, Option<Growth>>,
 }
 
@@ -40,9 +40,9 @@ impl SharedSearches {
         plan: &Plan,
         failures: u32,
         effort: Effort,
-    ) -> Option<ClassSearch> {
+    ) -> Option<Purchases> {
         self.purchases.get_or_compute((failures, effort), budget::limit(effort), || {
-            search_classes(plan, failures, effort)
+            purchases(plan, failures, effort)
         })
     }
 

@@ -7,18 +7,18 @@ use headroom_model::model::Scheduler;
 
 use super::Analysis;
 use crate::advice::balance::{self, Balance};
-use crate::advice::growth::GrowthAlternatives;
 use crate::advice::power_off::{self, Obstacle, PowerOffAdvice};
 use crate::advice::recommendation::{Baseline, Checked, record};
 use crate::advice::start::{self, HostRatings};
-use crate::advice::{self, CostComparison, Frontier, Growth, Purchases, preferences};
+use crate::advice::{self, CostComparison, Growth, preferences};
+use crate::sizing::{self, Sizing};
 
 /// The advice for a plan, one search for each topic. Results are `None` or empty if the plan has errors.
 #[derive(Clone, Copy)]
 pub struct AdviceTopics<'a>(&'a Analysis<'a>);
 
 impl Analysis<'_> {
-    /// The advice beyond [`Analysis::next_actions`], such as the hosts to buy and the growth forecast.
+    /// The advice beyond [`Analysis::next_actions`], such as the growth forecast.
     pub fn advice(&self) -> AdviceTopics<'_> {
         AdviceTopics(self)
     }
@@ -32,29 +32,11 @@ impl<'a> AdviceTopics<'a> {
         analysis.results.advice_problems.get().map_or(&[], Vec::as_slice)
     }
 
-    /// The hosts to buy, for each number of failures.
-    pub fn hosts_to_buy(self) -> &'a [Purchases] {
+    /// The sizing for the host models of a plan that has VMs but no host in service.
+    pub fn sizing(self) -> Option<&'a Result<Sizing, Problem>> {
         let analysis = self.0;
-        let search = |failures| {
-            analysis.results.shared.purchases(analysis.plan(), failures, analysis.effort)
-        };
-        let compute =
-            || advice::hosts::hosts_to_buy_with(analysis.plan(), analysis.effort, &search);
-        analysis.cached::<Vec<_>>("hosts_to_buy", &analysis.results.hosts_to_buy, compute)
-    }
-
-    /// The hosts that a plan needs if it has VMs but no host in service.
-    pub fn hosts_needed(self) -> &'a [Purchases] {
-        let analysis = self.0;
-        let compute = || advice::hosts::hosts_needed(analysis.plan(), analysis.effort);
-        analysis.cached::<Vec<_>>("hosts_needed", &analysis.results.hosts_needed, compute)
-    }
-
-    /// How many VMs of two sizes fit together.
-    pub fn frontier(self) -> Option<&'a Frontier> {
-        let analysis = self.0;
-        let compute = || advice::frontier(analysis.plan(), analysis.effort);
-        analysis.cached("frontier", &analysis.results.frontier, compute).as_ref()
+        let compute = || sizing::size_listed_models(analysis.plan(), analysis.effort);
+        analysis.results.sizing.get_or_init(compute).as_ref()
     }
 
     /// The month in which the cluster is full. `None` also if the plan specifies no growth.
@@ -62,15 +44,6 @@ impl<'a> AdviceTopics<'a> {
         let analysis = self.0;
         let compute = || analysis.results.shared.growth(analysis.plan(), analysis.effort);
         analysis.cached("growth", &analysis.results.growth, compute).as_ref()
-    }
-
-    /// The growth forecast under other assumptions, such as one more host.
-    pub fn growth_alternatives(self) -> Option<&'a GrowthAlternatives> {
-        let analysis = self.0;
-        let compute = || {
-            advice::growth_alternatives(analysis.plan(), self.growth()?.failures, analysis.effort)
-        };
-        analysis.cached("growth_otherwise", &analysis.results.growth_alternatives, compute).as_ref()
     }
 
     /// Moves that even out the load of the hosts.

@@ -5,7 +5,7 @@
 
 use std::cmp::Reverse;
 
-use headroom_assess::assess::{Assessment, BestCase, CapacityLevels, assess_knowing};
+use headroom_assess::assess::{Assessment, BestPlacement, CapacityLevels, assess_knowing};
 use headroom_model::base::problem::Problem;
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::settings::{EffectivePolicy, Effort};
@@ -15,8 +15,8 @@ use headroom_solver::survival::Level;
 use super::Analysis;
 
 impl<'a> Analysis<'a> {
-    /// Shortens the searches for the levels and the best case, for a table of many plans. Their
-    /// ranges can then be wider.
+    /// Shortens the searches for the levels and the best placement, for a table of many plans. They
+    /// are then undecided more often.
     pub fn with_brief_extras(mut self) -> Analysis<'a> {
         self.capacity_effort = self.effort.at_most(Effort::INTERACTIVE);
         self
@@ -44,10 +44,11 @@ impl<'a> Analysis<'a> {
         })
     }
 
-    /// The same with the warning of the search for the best case, for a report that shows its result.
-    pub fn problems_with_best_case(&self) -> Vec<Problem> {
-        let warning =
-            self.assessment().and_then(|assessment| self.best_case(assessment).warning.as_ref());
+    /// The same with the warning of the search for the best placement, for a report that shows its result.
+    pub fn problems_with_best_placement(&self) -> Vec<Problem> {
+        let warning = self
+            .assessment()
+            .and_then(|assessment| self.best_placement(assessment).warning.as_ref());
         self.problems().iter().chain(warning).cloned().collect()
     }
 
@@ -77,9 +78,11 @@ impl<'a> Analysis<'a> {
         self.results.levels.get().filter(|_| is_thorough).map_or(&[], |known| &known.levels)
     }
 
-    pub(super) fn best_case(&self, assessment: &Assessment) -> &BestCase {
-        let search = || BestCase::search(self.plan(), assessment, self.capacity_effort);
-        self.results.best_case.get_or_init(|| self.with_verdict_budget("best_case", search))
+    pub(super) fn best_placement(&self, assessment: &Assessment) -> &BestPlacement {
+        let search = || BestPlacement::search(self.plan(), assessment, self.capacity_effort);
+        self.results
+            .best_placement
+            .get_or_init(|| self.with_verdict_budget("best_placement", search))
     }
 
     fn with_verdict_budget<T>(&self, name: &'static str, compute: impl FnOnce() -> T) -> T {

@@ -2,16 +2,17 @@
 
 use std::cmp::Reverse;
 
-use headroom_assess::assess::{FailureResult, Failures};
+use headroom_assess::assess::{Assessment, FailureResult, Failures};
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::settings::Effort;
-use headroom_solver::cluster::{FailureUnit, HostIndex};
+use headroom_solver::cluster::{FailureUnit, HostIndex, Placement};
 use headroom_solver::survival::Verdict;
 
 use super::overview::Overview;
+use crate::advice::recommendation::Checked;
 
 /// The effort for each failure in a table of many.
-pub const TABLE_EFFORT: Effort = Effort::INTERACTIVE;
+pub(super) const TABLE_EFFORT: Effort = Effort::INTERACTIVE;
 
 impl<'a> Overview<'a> {
     /// The failure of each host in service, and of each fault domain if those fail. It starts from
@@ -26,6 +27,21 @@ impl<'a> Overview<'a> {
         })
     }
 
+    /// The result of one host's failure, as in [`Overview::single_failures`].
+    pub fn host_failure(self, host: HostIndex) -> FailureResult {
+        self.assessment().failures().evaluator(TABLE_EFFORT)(&FailureUnit::host(host))
+    }
+
+    /// The result of one failure in the tested placement, with the effort of the analysis.
+    pub fn tested_failure(self, failed: &FailureUnit) -> FailureResult {
+        self.assessment().tested_failures().evaluate_unit(failed, self.analysis().effort())
+    }
+
+    /// The [`restart_hosts`] of the tested placement.
+    pub fn restart_hosts(self) -> Vec<Option<HostIndex>> {
+        restart_hosts(self.assessment(), &self.assessment().placement)
+    }
+
     /// The results of the single failures with the effort of the analysis, the worst first. Each
     /// call searches again.
     pub fn ranked_failures(self) -> Vec<FailureResult> {
@@ -35,6 +51,25 @@ impl<'a> Overview<'a> {
         let mut results = Vec::from_iter(failures.map(|failed| evaluate(&failed)).enumerate());
         sort_by_key(&mut results, |(position, result)| (Reverse(result.rank), *position));
         results.into_iter().map(|(_, result)| result).collect()
+    }
+}
+
+/// For each VM, the host on which it restarts if only its own host fails.
+pub fn restart_hosts(assessment: &Assessment, placement: &Placement) -> Vec<Option<HostIndex>> {
+    let mut restarts = vec![None; assessment.cluster.vms.len()];
+    let evaluate = assessment.failures_of(placement).evaluator(TABLE_EFFORT);
+    for host in assessment.cluster.hosts_in_service() {
+        for (vm, target) in evaluate(&FailureUnit::host(host)).expected.restarted() {
+            restarts[vm] = Some(target);
+        }
+    }
+    restarts
+}
+
+impl Checked {
+    /// The [`restart_hosts`] after the change.
+    pub fn restart_hosts(&self) -> Vec<Option<HostIndex>> {
+        restart_hosts(self.assessment(), &self.assessment().placement)
     }
 }
 

@@ -32,9 +32,7 @@ pub use waves::WindowFit;
 use headroom_assess::assess::failure_count::FailureCount;
 use headroom_assess::assess::freedom::PlacementFreedom;
 use headroom_assess::assess::tolerance::Tolerance;
-use headroom_assess::assess::{
-    Assessment, BestCase, CapacityLevels, FailureResult, RestartHeadroom,
-};
+use headroom_assess::assess::{Assessment, BestPlacement, CapacityLevels, FailureResult};
 use headroom_assess::migration::schedule::{self, RollingUpdate, StuckDrain};
 use headroom_model::base::problem::Problem;
 use headroom_model::model::Plan;
@@ -42,21 +40,21 @@ use headroom_model::settings::{EffectiveOperations, EffectivePolicy, Effort};
 use headroom_solver::packing::budget::{self, Usage};
 
 use crate::advice::balance::Balance;
+use crate::advice::drains;
 use crate::advice::fixes::no_fix::UnappliedFixes;
 use crate::advice::fixes::{Action, Hardware, HeadroomGain, Recovery};
-use crate::advice::growth::GrowthAlternatives;
 use crate::advice::headroom::{ChosenHosts, VerifiedHeadroom};
 use crate::advice::power_off::{Obstacle, PowerOffAdvice};
 use crate::advice::recommendation::{Advised, Baseline, Change, first_error};
 use crate::advice::shared::SharedSearches;
 use crate::advice::start::HostRatings;
-use crate::advice::{self, CostComparison, Frontier, Growth, Purchases, RecommendedActions};
-use crate::advice::{drains, moves};
+use crate::advice::{self, CostComparison, Growth, RecommendedActions};
 use crate::outage::availability::{self, Year};
 use crate::outage::service::{self, ServiceAnswer};
 use crate::outage::{self, Timeline};
 use crate::readiness::{self, Finding};
 use crate::rules::{self, Rule, RuleComparison};
+use crate::sizing::Sizing;
 use crate::what_if::{self, WhatIf};
 use overview::Overview;
 use second_plan::ConditionalPlan;
@@ -80,7 +78,7 @@ use second_plan::ConditionalPlan;
 pub struct Analysis<'a> {
     plan: Cow<'a, Plan>,
     effort: Effort,
-    /// The effort of the searches for the levels and the best case.
+    /// The effort of the searches for the levels and the best placement.
     capacity_effort: Effort,
     import_problems: Vec<Problem>,
     results: Box<Results>,
@@ -98,11 +96,9 @@ struct Results {
     problems: OnceLock<Vec<Problem>>,
     policy: OnceLock<EffectivePolicy>,
     levels: OnceLock<CapacityLevels>,
-    best_case: OnceLock<BestCase>,
-    moves: OnceLock<moves::Advice>,
+    best_placement: OnceLock<BestPlacement>,
     headroom: OnceLock<Option<VerifiedHeadroom>>,
     headroom_with_more_space: OnceLock<Option<VerifiedHeadroom>>,
-    restart_headroom: OnceLock<RestartHeadroom>,
     recovery: OnceLock<Recovery>,
     hardware: OnceLock<Option<Hardware>>,
     conditional_plan: OnceLock<Option<ConditionalPlan>>,
@@ -134,11 +130,8 @@ struct Results {
     vendor_rules: OnceLock<Vec<RuleComparison>>,
     advice_problems: OnceLock<Vec<Problem>>,
     next_actions: OnceLock<Option<RecommendedActions>>,
-    hosts_to_buy: OnceLock<Vec<Purchases>>,
-    hosts_needed: OnceLock<Vec<Purchases>>,
-    frontier: OnceLock<Option<Frontier>>,
+    sizing: OnceLock<Option<Result<Sizing, Problem>>>,
     growth: OnceLock<Option<Growth>>,
-    growth_alternatives: OnceLock<Option<GrowthAlternatives>>,
     balance: OnceLock<Option<Balance>>,
     hosts_off: OnceLock<Option<(PowerOffAdvice, Option<Obstacle>)>>,
     spare_cost_benefit: OnceLock<Option<CostComparison>>,
@@ -166,8 +159,8 @@ impl<'a> Analysis<'a> {
         Analysis { plan, effort, capacity_effort: effort, import_problems, results }
     }
 
-    /// An analysis of the same hosts and VMs on the other platform with this key. The ranges of its
-    /// best case and of its levels can be wider.
+    /// An analysis of the same hosts and VMs on the other platform with this key. Its searches for the
+    /// evidence by capacity are shorter.
     pub fn moved_to(&self, key: &str) -> Analysis<'static> {
         let mut plan = self.plan().clone();
         headroom_model::edit::conversion::move_to_platform(&mut plan, key);

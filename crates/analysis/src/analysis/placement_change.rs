@@ -76,7 +76,7 @@ impl Analysis<'_> {
             return moves_of_fix(baseline, fix);
         }
         let Baseline { plan, assessment, effort } = baseline;
-        match (assessment.basis, &assessment.best_case.planned) {
+        match (assessment.basis, &assessment.best_placement.planned) {
             (Basis::Planned, Answer::Placed(planned)) => {
                 return advise(baseline, &planned.placement, None);
             }
@@ -94,7 +94,7 @@ impl Analysis<'_> {
             _ => {}
         }
         let search = |failures| self.results.shared.relocation(plan, failures, effort);
-        let found = match assessment.best_case.planned {
+        let found = match assessment.best_placement.planned {
             Answer::Impossible(_) if assessment.cluster.apart.is_empty() => {
                 Err(NoRelocation::Impossible)
             }

@@ -9,8 +9,6 @@ use headroom_solver::cluster::HostIndex;
 use headroom_solver::validate;
 use serde::{Deserialize, Serialize};
 
-use super::utilization::Utilization;
-
 /// The memory sum for the failure that leaves the hosts fullest.
 ///
 /// These are totals. A cluster below 100% can still be unsafe, because each VM must fit on one host.
@@ -78,11 +76,9 @@ impl MemorySum {
 
     /// The share in use with this much more demand.
     pub(crate) fn percent_with(&self, added_kib: i64) -> Option<u64> {
-        Utilization {
-            needed_kib: self.totals.needed_kib + added_kib,
-            available_kib: self.totals.remaining_kib,
-        }
-        .percent()
+        let needed = u128::try_from(self.totals.needed_kib + added_kib).ok()? * 100;
+        let remaining = u128::try_from(self.totals.remaining_kib).ok().filter(|kib| *kib > 0)?;
+        u64::try_from(needed.div_ceil(remaining)).ok()
     }
 
     /// The hosts that fail.

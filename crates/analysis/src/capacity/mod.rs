@@ -7,4 +7,3 @@ pub mod load;
 pub mod memory_sizes;
 pub mod memory_sum;
 pub mod stranded;
-pub mod utilization;

@@ -37,7 +37,7 @@ use headroom_solver::placement::{Answer, Refutation, all_batches, first_refuted}
 /// # Ok::<(), &str>(())
 /// ```
 pub fn refutation(by_capacity: CapacityOnly) -> Option<Refutation> {
-    match &by_capacity.best_case.planned {
+    match &by_capacity.best_placement.planned {
         Answer::Impossible(refutation) => Some(refutation.clone()),
         _ => {
             let merged = by_capacity.assessment.cluster.with_merged_affinity();

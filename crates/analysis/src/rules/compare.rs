@@ -194,7 +194,8 @@ fn refuted_for_all_placements(
     survived: Option<u32>,
 ) -> Option<(u32, Discrepancy)> {
     let cluster = &by_capacity.assessment.cluster;
-    let (failures, refutation) = match (&by_capacity.best_case.planned, by_capacity.refuted()) {
+    let (failures, refutation) = match (&by_capacity.best_placement.planned, by_capacity.refuted())
+    {
         (Answer::Impossible(refutation), Some(min_refuted)) if survived < Some(min_refuted) => {
             (min_refuted, refutation.clone())
         }

@@ -17,6 +17,7 @@ mod exclude;
 mod fit;
 mod growth;
 mod limit;
+mod listed_models;
 mod needs;
 mod onto;
 mod prices;
@@ -42,6 +43,7 @@ pub use breakdown::{Item, Line};
 pub use column::{ColumnHosts, Columns};
 pub use design::{Design, Minimum, StorageDesign};
 pub use limit::{Limit, Resource};
+pub(crate) use listed_models::size_listed_models;
 pub use needs::{Constraint, Need};
 pub use onto::{
     Conversion, Fit, Margin, Onto, OntoOption, SpacePurchase, Target, assumed_reserved_cores,

@@ -87,11 +87,11 @@ fn exhausted_in_either(
 
 /// The resource that rules out one more VM of ordinary size.
 fn exhausted_resource(assessment: &Assessment) -> Option<Resource> {
-    let (cluster, headroom) = (&assessment.cluster, &assessment.best_case.headroom);
-    if !assessment.is_full() && (!headroom.base_fits || headroom.at_most > 0) {
+    let (cluster, bound) = (&assessment.cluster, &assessment.best_placement.bound);
+    if !assessment.is_full() && (!bound.base_fits || bound.at_most > 0) {
         return None;
     }
-    if headroom.is_by_disks {
+    if bound.is_by_disks {
         return Some(Resource::Storage);
     }
     let (probe, capacity) =
@@ -99,7 +99,7 @@ fn exhausted_resource(assessment: &Assessment) -> Option<Resource> {
     let is_ordinary = Dimension::ALL
         .into_iter()
         .all(|dimension| probe[dimension] <= capacity[dimension] / MIN_VMS_PER_EXTRA_HOST);
-    (is_ordinary && headroom.platform_limit.is_none()).then(|| scarcest_resource(cluster))
+    (is_ordinary && bound.platform_limit.is_none()).then(|| scarcest_resource(cluster))
 }
 
 /// The plan of a trial with its placement, the raw capacity that it relies on, and the inventory's gaps.

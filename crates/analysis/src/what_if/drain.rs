@@ -138,7 +138,6 @@ impl ScheduledDrain {
                 at_least: 0,
                 proof: Proof::Nothing,
                 total: drain.schedule.total,
-                refuted: None,
             },
         })
     }

@@ -72,7 +72,10 @@ fn overviews_of_ordinary_plans_stay_within_their_step_limits() {
         let computed: Vec<&str> =
             analysis.budget_usage().into_iter().map(|(name, _)| name).collect();
         assert_eq!(computed.iter().filter(|name| **name == "assessment").count(), 1);
-        assert!(!computed.contains(&"levels") && !computed.contains(&"best_case"), "{computed:?}");
+        assert!(
+            !computed.contains(&"levels") && !computed.contains(&"best_placement"),
+            "{computed:?}"
+        );
     }
     let figures = [recovering, others, by_order, larger].map(|mut steps| {
         steps.sort();
@@ -116,12 +119,12 @@ fn extras_change_neither_the_summary_nor_the_placement() {
         assert_eq!(assessment.summary(), assessment.summary_in(evidence.levels), "seed {seed}");
         let separate = assess_fully(&plan, analysis.effort()).assessment.unwrap();
         assert_eq!(
-            (assessment, evidence.levels, evidence.variants, evidence.best_case),
+            (assessment, evidence.levels, evidence.variants, evidence.best_placement),
             (
                 &separate.assessment,
                 &separate.levels[..],
                 &separate.variants[..],
-                &separate.best_case
+                &separate.best_placement
             ),
             "seed {seed}"
         );

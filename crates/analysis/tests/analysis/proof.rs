@@ -93,7 +93,7 @@ struct VerifiedProof {
 /// plan is not refuted, or only by exhaustive search, which has no exportable proof.
 fn verified_proof(plan: &Plan, name: &str, dir: &TempDir) -> Option<VerifiedProof> {
     let assessment = assess_fully(plan, Effort::THOROUGH).assessment?;
-    let Answer::Impossible(refutation) = assessment.best_case.planned.clone() else {
+    let Answer::Impossible(refutation) = assessment.best_placement.planned.clone() else {
         return None;
     };
     let cluster = assessment.cluster.with_merged_affinity();
@@ -146,7 +146,7 @@ fn with_larger_hosts(plan: &Plan, failed: &[HostIndex]) -> Option<String> {
         host.cores *= 64;
     }
     let assessment = assess_fully(&larger, Effort::QUICK).assessment?;
-    let is_placed = matches!(assessment.best_case.planned, Answer::Placed(_));
+    let is_placed = matches!(assessment.best_placement.planned, Answer::Placed(_));
     is_placed.then(|| Formula::new(&assessment.cluster.with_merged_affinity(), failed).text())
 }
 
@@ -265,7 +265,7 @@ fn formula_of_a_feasible_plan_is_satisfiable() {
         let Some(assessment) = assess_fully(&plan, Effort::THOROUGH).assessment else {
             continue;
         };
-        if !matches!(assessment.best_case.planned, Answer::Placed(_)) {
+        if !matches!(assessment.best_placement.planned, Answer::Placed(_)) {
             continue;
         }
         let cluster = assessment.cluster.with_merged_affinity();

@@ -272,7 +272,7 @@ impl<'a> Addition<'a> {
             return OneMore::Nowhere;
         };
         let is_refuted =
-            before.best_case.headroom.base_fits && before.best_case.headroom.at_most == 0;
+            before.best_placement.bound.base_fits && before.best_placement.bound.at_most == 0;
         // With every failure tested, an undecided capacity means that no arrangement was found.
         if is_refuted || check.kind == CheckKind::Capacity && self.tests_all_failures() {
             OneMore::Nowhere

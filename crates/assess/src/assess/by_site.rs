@@ -42,7 +42,7 @@ impl Assessment {
             ..self.clone()
         };
         // The planned placement applies only to the plan's original target.
-        assessment.best_case.planned = Answer::Undecided;
+        assessment.best_placement.planned = Answer::Undecided;
         assessment.evaluate_checks(plan, &[], effort);
         Some(assessment)
     }

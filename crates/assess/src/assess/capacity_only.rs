@@ -8,7 +8,7 @@ use headroom_solver::survival::{self, Level, PlacementState, Verdict};
 
 use super::checks::{CheckState, Summary, SummaryStatus};
 use super::variants::Variant;
-use super::{Assessment, BestCase, CapacityLevels};
+use super::{Assessment, BestPlacement, CapacityLevels};
 
 /// Reads an assessment by capacity, quorum and storage alone.
 ///
@@ -23,7 +23,7 @@ pub struct CapacityOnly<'a> {
     /// The results under other ways to count demand.
     pub variants: &'a [Variant],
     /// The results if any VM may move.
-    pub best_case: &'a BestCase,
+    pub best_placement: &'a BestPlacement,
 }
 
 impl Assessment {
@@ -33,7 +33,7 @@ impl Assessment {
             assessment: self,
             levels: &self.levels,
             variants: &[],
-            best_case: &self.best_case,
+            best_placement: &self.best_placement,
         }
     }
 
@@ -50,10 +50,10 @@ impl<'a> CapacityOnly<'a> {
         CapacityOnly { levels: &found.levels, variants: &found.variants, ..self }
     }
 
-    /// Reads the best case from a longer search.
+    /// Reads the best placement from a longer search.
     #[must_use]
-    pub fn with_best_case(self, best_case: &'a BestCase) -> CapacityOnly<'a> {
-        CapacityOnly { best_case, ..self }
+    pub fn with_best_placement(self, best_placement: &'a BestPlacement) -> CapacityOnly<'a> {
+        CapacityOnly { best_placement, ..self }
     }
 
     /// The largest number of failures that capacity, quorum and storage all survive, if there is
@@ -114,7 +114,7 @@ impl<'a> CapacityOnly<'a> {
     /// Returns `None` if there is no such proof. It also does if the current placement breaks a
     /// rule, because it may then survive where no compliant placement does.
     pub fn refuted(self) -> Option<u32> {
-        let min_failures = match &self.best_case.planned {
+        let min_failures = match &self.best_placement.planned {
             Answer::Impossible(refutation) if refutation.is_without_failure() => 0,
             Answer::Impossible(_) => self.assessment.target(),
             Answer::Placed(_) | Answer::Undecided => return None,

@@ -114,16 +114,20 @@ impl<'a> Decision<'a> {
     fn assessment(&mut self, cluster: Cluster) -> Assessment {
         let (plan, simulator) = (self.plan, Simulator::new(self.plan, &cluster));
         let mut assessment = self.test_capacity(simulator, cluster, self.short_effort);
-        let is_provisional =
-            assessment.best_case.planned == Answer::Undecided && assessment.basis != Basis::Given;
+        let is_provisional = assessment.best_placement.planned == Answer::Undecided
+            && assessment.basis != Basis::Given;
         let is_undecided = is_provisional || assessment.capacity().0 == Verdict::Undecided;
         if is_undecided && self.short_effort != self.full_effort {
             assessment =
                 self.test_capacity(assessment.simulator, assessment.cluster, self.full_effort);
         }
         let (cluster, effort) = (&assessment.cluster, self.short_effort);
-        assessment.best_case.headroom =
-            placement::headroom(cluster, cluster.failures, &assessment.best_case.planned, effort);
+        assessment.best_placement.bound = placement::capacity_bound(
+            cluster,
+            cluster.failures,
+            &assessment.best_placement.planned,
+            effort,
+        );
         assessment.derive_results(plan, &self.checked, effort);
         if !self.is_intermediate {
             assessment.check_one_more(plan, effort);
@@ -162,25 +166,25 @@ impl<'a> Decision<'a> {
         );
         let mut assessment =
             Assessment::untested(self.plan, simulator, cluster, tested, self.problems.clone());
-        assessment.best_case.planned = planned;
+        assessment.best_placement.planned = planned;
 
         let state = assessment.placement_state();
         let mut levels = self.levels(&state, effort);
         // The next attempt may choose another placement, unless the plan specifies it.
-        let is_final =
-            assessment.basis == Basis::Given || assessment.best_case.planned != Answer::Undecided;
+        let is_final = assessment.basis == Basis::Given
+            || assessment.best_placement.planned != Answer::Undecided;
         if is_final && !is_last_attempt && needs_more_effort(&levels) {
             levels = self.levels(&state, self.full_effort);
         }
         let may_adopt = assessment.basis == Basis::Given || is_last_attempt;
         let adopts = may_adopt
-            && assessment.best_case.planned == Answer::Undecided
+            && assessment.best_placement.planned == Answer::Undecided
             && meets_target(&state, &levels);
         drop(state);
         if adopts {
             // The search found no placement, but the tested one meets the target.
             let placement = assessment.placement.clone();
-            assessment.best_case.planned =
+            assessment.best_placement.planned =
                 Answer::Placed(Planned { placement, spares: Vec::new(), by_theorem: false });
         }
         assessment.levels = levels;
@@ -228,8 +232,8 @@ impl Assessment {
             self.findings.conflict = Some((conflict.failed, conflict.rules));
             self.findings.access_gaps = conflict.gaps;
         }
-        self.best_case.blocking_rules =
-            blocking_rules::for_placement(plan, &self.best_case.planned, effort);
+        self.best_placement.blocking_rules =
+            blocking_rules::for_placement(plan, &self.best_placement.planned, effort);
         self.evaluate_checks(plan, checked, effort);
     }
 }

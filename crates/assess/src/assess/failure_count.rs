@@ -11,7 +11,7 @@ use headroom_solver::placement::Answer;
 use headroom_solver::survival::{self, Level, PlacementState, Verdict};
 
 use super::checks::{Check, Summary, SummaryStatus};
-use super::{Assessment, Basis, BestCase};
+use super::{Assessment, Basis, BestPlacement};
 use crate::scheduler::{AscendingCheck, CheckedPlacement, RestartCheck, RestartState, even_spread};
 
 /// The steps for all numbers of failures beyond the target plus one.
@@ -129,7 +129,10 @@ impl<'a> Ascent<'a> {
             plan: plan.clone(),
             retargeted: Assessment {
                 placement: placement.clone(),
-                best_case: BestCase { planned: Answer::Undecided, ..assessment.best_case.clone() },
+                best_placement: BestPlacement {
+                    planned: Answer::Undecided,
+                    ..assessment.best_placement.clone()
+                },
                 ..assessment.clone()
             },
             effort: Effort::thorough(plan),

@@ -1,6 +1,6 @@
 //! Assesses a plan: validation, placement, failure analysis and checks.
 //!
-//! [`assess`] finds the status and the placement. [`CapacityLevels`] and [`BestCase`] are longer
+//! [`assess`] finds the status and the placement. [`CapacityLevels`] and [`BestPlacement`] are longer
 //! searches that start from its result, and cannot change it. All are pure functions, so the same
 //! plan and effort give the same results everywhere.
 //!
@@ -13,7 +13,7 @@
 //! Invariant: a computed placement that fails the independent audit is withheld and never tested.
 
 pub mod addition;
-mod best_case;
+mod best_placement;
 pub mod blocking_rules;
 mod by_site;
 mod capacity_only;
@@ -24,12 +24,12 @@ pub mod exhausted_rules;
 mod failure;
 pub mod failure_count;
 pub mod freedom;
+pub mod headroom;
 mod levels;
 pub mod memory_target;
 pub mod memory_totals;
 mod proposal;
 mod questioned_hosts;
-pub mod restart_headroom;
 mod restarts;
 mod soft_affinity;
 pub mod tolerance;
@@ -53,13 +53,12 @@ use headroom_solver::survival::{
 };
 use headroom_solver::validate;
 
-pub use best_case::BestCase;
+pub use best_placement::BestPlacement;
 pub use capacity_only::CapacityOnly;
 use completion::complete_placement;
 pub use decide::{assess, assess_intermediate, assess_knowing, assess_target};
 pub use failure::{FailureRank, FailureResult, Failures, RankedFailure, RestartBlocker};
 pub use levels::CapacityLevels;
-pub use restart_headroom::{RestartHeadroom, RestartLimit};
 pub use restarts::downtimes_ignoring_capacity;
 
 /// The checks of a valid plan for its target, with the cluster and the placement that they describe.
@@ -83,8 +82,8 @@ pub struct Assessment {
     levels: Vec<Level>,
     /// The models of quorum and storage, which must survive in addition to capacity.
     pub ground: QuorumAndStorage,
-    /// The best case, as far as the status needed it. [`BestCase::search`] completes it.
-    pub best_case: BestCase,
+    /// The best placement, as far as the status needed it. [`BestPlacement::search`] completes it.
+    pub best_placement: BestPlacement,
     /// The rules without which the worst failure would be survived.
     pub blame_for_loss: BlockingRules,
     /// The migration times and downtimes for each VM group of the plan.
@@ -232,7 +231,7 @@ impl Assessment {
             placement: tested.placement,
             homeless_reason: tested.reason,
             levels: Vec::new(),
-            best_case: BestCase::undecided(),
+            best_placement: BestPlacement::undecided(),
             cluster,
             blame_for_loss: BlockingRules::default(),
             migration: Vec::new(),
@@ -266,7 +265,7 @@ impl Assessment {
     /// one.
     pub fn is_provisional(&self) -> bool {
         let given = Placement::given(&self.cluster);
-        self.best_case.planned == Answer::Undecided && given.0.iter().all(Option::is_none)
+        self.best_placement.planned == Answer::Undecided && given.0.iter().all(Option::is_none)
     }
 
     /// Whether all VMs run as long as no host fails.

@@ -223,8 +223,8 @@ impl Assessment {
         }
         let mut other = self.clone();
         other.cluster.failures = failures;
-        other.best_case.planned = Answer::Undecided;
-        other.best_case.headroom.base_fits = false;
+        other.best_placement.planned = Answer::Undecided;
+        other.best_placement.bound.base_fits = false;
         other.findings = self.findings.retargeted(&plan, &other.cluster);
         let target = other.target();
         let is_final = |level: &Level| {
@@ -238,7 +238,7 @@ impl Assessment {
         }
         // Only the solver can show that no placement at all has the capacity.
         if other.capacity().0 == Verdict::Undecided {
-            other.best_case.planned =
+            other.best_placement.planned =
                 placement::plan(&other.cluster, failures, effort.to_decide(&plan));
         }
         other.evaluate_checks(&plan, checked, effort);

@@ -132,7 +132,7 @@ pub struct Document {
     pub operations: Operations,
     /// The VM size in which headroom is counted. Default: the most frequent size.
     pub probe: Option<Probe>,
-    /// A second VM size, which is added together with the first. Default: the most frequent other size.
+    /// A second VM size. It is kept, but no result depends on it.
     pub second_probe: Option<Probe>,
     /// The monthly growth of the number of VMs, in percent. Default: no growth forecast.
     pub growth_percent_per_month: Option<PercentNumber>,

@@ -1,10 +1,9 @@
 //! Tests of sizing VMs from physical servers. A VM gets its server's peak usage plus a 25% margin.
 
-use headroom_analysis::advice::hosts_to_buy;
+use headroom_analysis::analysis::Analysis;
 use headroom_import::{
     Content, DecodedInput, File, Opened, Options, decode_files, detect_and_open_text,
 };
-use headroom_model::settings::Effort;
 use headroom_output::import::open;
 
 use test_support::inventories::{codes, plan_lines};
@@ -29,9 +28,14 @@ fn sizes_vm_from_peak_usage() {
     // dc1 and dc2 are reported, because they ran on separate machines and could now share a host.
     wording::check(&causes, &["dc1", "dc2"]);
     // The 177 GiB fit on one host, and tolerating one failure needs a second.
-    let purchases = hosts_to_buy(&imported.plan, Effort::THOROUGH);
-    let sufficient = purchases[0].classes[0].hosts.above.as_ref().unwrap();
-    assert_eq!((purchases[0].failures, sufficient.number), (1, 2));
+    assert_eq!(bare_minimum(&imported), Some(2));
+}
+
+/// The fewest hosts of the imported model that tolerate one failure, without a margin.
+fn bare_minimum(imported: &Opened) -> Option<u64> {
+    let analysis = Analysis::for_plan(&imported.plan);
+    let sizing = analysis.advice().sizing().unwrap().as_ref().unwrap();
+    sizing.options[0].design.as_ref().unwrap().bare_minimum
 }
 
 /// The causes of all problems, one per line.
@@ -139,9 +143,7 @@ fn cpu_demand_increases_required_hosts() {
     let rows = servers.map(|name| format!("{name},16,16,75,40\n"));
     let text = format!("Server,Cores,RAM (GB),CPU peak %,Memory peak %\n{}", rows.concat());
     let imported = detect_and_open_text(&text, None).unwrap();
-    let purchases = hosts_to_buy(&imported.plan, Effort::THOROUGH);
-    let sufficient = purchases[0].classes[0].hosts.above.as_ref().unwrap();
-    assert_eq!((purchases[0].failures, sufficient.number), (1, 6));
+    assert_eq!(bare_minimum(&imported), Some(6));
     wording::record(&problem_causes(&imported));
 }
 

@@ -245,8 +245,8 @@ own,True,900000,50,450000,e1";
         )
         .overview()
         .unwrap()
-        .best_case()
-        .headroom
+        .best_placement()
+        .bound
         .at_most,
         3
     );

@@ -75,7 +75,7 @@ problems! {
     "Hosts and VMs" {
         NO_HOST = 1001, [Error, Warning],
             "No host is in service. This is only a warning if the plan has VMs and describes a host with a count of \
-             0; Headroom then calculates how many hosts are needed.",
+             0; the text and the report then size a cluster of such hosts.",
             "Add a host, or take one out of maintenance.";
         NO_VMS = 1002, [Warning],
             "The plan has no VMs.",

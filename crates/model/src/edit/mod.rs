@@ -24,4 +24,4 @@ pub use entries::record_entries;
 pub use hosts::{admit_hosts, confirm_host_field, new_host, remove_host, resize_host, set_state};
 pub use moves::{move_member, move_to};
 pub use notes::resolve_note;
-pub use vms::{mean_disks, new_vms, remove_vm, resize_vm};
+pub use vms::{new_vms, remove_vm, resize_vm};

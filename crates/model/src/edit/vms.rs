@@ -23,7 +23,7 @@ pub fn new_vms(plan: &Plan, pending: &[VmGroup], size: ProbeVm, count: u32) -> V
 }
 
 /// One disk per pool, with the average used space of the VMs that specify disks.
-pub fn mean_disks(plan: &Plan) -> Vec<Disk> {
+fn mean_disks(plan: &Plan) -> Vec<Disk> {
     let mut totals = vec![DiskSpace::default(); 1 + plan.pools.len()];
     let mut vm_count = 0;
     for vm in &plan.vms {

@@ -38,8 +38,7 @@ pub struct Plan {
     pub operations: Operations,
     /// The probe VM, in whose size headroom is counted. `None` selects the most frequent size.
     pub probe: Option<ProbeVm>,
-    /// A second VM size, to be added together with the first. `None` selects the most frequent size
-    /// other than the first.
+    /// A second VM size that a stored plan may have. No result depends on it.
     pub second_probe: Option<ProbeVm>,
     /// The monthly growth of the number of VMs. `None` disables the growth forecast.
     pub growth_per_month: Option<Percent>,

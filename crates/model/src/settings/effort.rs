@@ -26,7 +26,7 @@ pub struct Effort {
     pub samples: bool,
     /// Steps of the exhaustive search for each failure set.
     pub steps: u64,
-    /// Attempts to place more VMs when bounding the headroom. With 0, only whether one more VM fits is checked.
+    /// Heuristics tried to pack a nearly full cluster, after the quick ones have failed.
     pub tries: u32,
     /// Swaps tried to free capacity for one more VM.
     pub exchanges: u64,
@@ -100,7 +100,7 @@ impl Effort {
         Effort::THOROUGH.for_budget(budget)
     }
 
-    /// Reduces this budget to what decides the plan's failure target, without the headroom search.
+    /// Reduces this budget to what decides the plan's failure target.
     ///
     /// For a target of up to two failures, it allows at most enough failure sets for all pairs of 64
     /// hosts, and no sampling. For a higher target, it keeps this budget's sets and sampling.

@@ -38,9 +38,7 @@ use headroom_text::chart::hosts::hosts;
 use headroom_text::report::advice::describe;
 use headroom_text::report::blocks::{Block, TextSection};
 use headroom_text::report::tolerance::ToleranceText;
-use headroom_text::report::{
-    levels, migration, operations, pairs, restarts, rules, summary, title,
-};
+use headroom_text::report::{migration, operations, pairs, restarts, rules, summary, title};
 use serde::Serialize;
 
 use headroom_document::document;
@@ -61,7 +59,7 @@ pub struct Exported {
 }
 
 /// Every export kind as `(key, title)`. The title includes the file format.
-pub const KINDS: [(&str, &str); 22] = [
+pub const KINDS: [(&str, &str); 21] = [
     ("report", "Report, Markdown"),
     ("plan", "Plan file, JSON"),
     ("placement", "Proposed placement, CSV"),
@@ -81,20 +79,18 @@ pub const KINDS: [(&str, &str); 22] = [
     ("outage", "Chart of recovery from a host failure, SVG or PNG"),
     ("year", "Chart of yearly downtime, SVG or PNG"),
     ("growth", "Chart of the capacity forecast, SVG or PNG"),
-    ("frontier", "Chart of headroom for two VM sizes, SVG or PNG"),
     ("rules", "Chart of vendor admission rules, SVG or PNG"),
     ("restart-preferences", "Restart preferences, script"),
 ];
 
 /// The charts that come from an advice topic, as `(export kind, topic, chart index within the
 /// topic)`.
-const TOPIC_CHARTS: [(&str, &str, usize); 6] = [
+const TOPIC_CHARTS: [(&str, &str, usize); 5] = [
     ("night", "night", 0),
     ("drain", "night", 1),
     ("outage", "outage", 0),
     ("year", "year", 0),
     ("growth", "growth", 0),
-    ("frontier", "frontier", 0),
 ];
 
 /// Exports a file. Returns `None` for an unknown kind, for a plan with errors (except for `plan` and `report`), or
@@ -161,12 +157,6 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
             let text = commands::preferences::script(analysis)?;
             let suffix = format!("-{kind}.{}", commands::file_extension(plan.platform));
             file(&suffix, TEXT, text)
-        }
-        "levels" => {
-            let mut drawing = levels::drawing(overview.capacity_levels());
-            drawing.caption =
-                format!("{} {}", ToleranceText::new(analysis)?.text(), drawing.caption);
-            file(&chart_suffix, "image/svg+xml", svg(&drawing, &title(plan)))
         }
         _ => {
             let drawing = standalone_chart(kind, overview)?;
@@ -241,7 +231,7 @@ fn standalone_chart(kind: &str, overview: Overview) -> Option<Drawing> {
         "hosts" => {
             Some(hosts(plan, policy, assessment, assessment.assumed_placement(), None).drawing)
         }
-
+        "levels" => Some(ToleranceText::new(overview.analysis())?.drawing()),
         "pairs" => (plan.host_count() <= MAX_HOSTS).then(|| pairs::Matrix::new(overview).drawing()),
         "rules" => Some(rules::chart(plan, assessment, overview.analysis().vendor_rules())),
         "times" => migration::downtime_chart(plan, &assessment.migration),

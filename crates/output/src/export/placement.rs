@@ -1,12 +1,12 @@
 //! The placement CSV, which has the status before and after in each row.
 
 use headroom_analysis::advice::recommendation::Checked;
-use headroom_analysis::analysis::chosen_failure::TABLE_EFFORT;
 use headroom_analysis::analysis::{Analysis, PlacementGoal};
 use headroom_assess::assess::checks::Summary;
 use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::edit::names::members;
 use headroom_model::model::Plan;
+use headroom_solver::cluster::HostIndex;
 use headroom_solver::survival::Verdict;
 use headroom_text::report::placement::table;
 
@@ -17,30 +17,39 @@ const HEADERS: [&str; 7] =
 
 /// The proposed placement, or else the current one. `None` if it lacks the capacity for the target.
 pub(super) fn proposed(analysis: &Analysis) -> Option<String> {
-    let (plan, assessment) = (analysis.plan(), analysis.overview()?.assessment());
+    let overview = analysis.overview()?;
+    let (plan, assessment) = (analysis.plan(), overview.assessment());
     let has_capacity = |assessment: &Assessment| assessment.capacity().0 == Verdict::Survives;
-    match analysis.overview()?.placement_for(PlacementGoal::Rebalance) {
+    match overview.placement_for(PlacementGoal::Rebalance) {
         Ok(change) => {
-            let is_optional = analysis.overview()?.placement().is_err();
+            let is_optional = overview.placement().is_err();
             let need = if is_optional { "optional" } else { "required" };
-            has_capacity(change.assessment())
-                .then(|| write(plan, change.before(), change.assessment(), need))
+            has_capacity(change.assessment()).then(|| {
+                write(plan, change.before(), change.assessment(), &change.restart_hosts(), need)
+            })
         }
-        Err(_) => (assessment.basis == Basis::Given && has_capacity(assessment))
-            .then(|| write(plan, &assessment.uncounted_summary(), assessment, "")),
+        Err(_) => (assessment.basis == Basis::Given && has_capacity(assessment)).then(|| {
+            write(plan, &assessment.uncounted_summary(), assessment, &overview.restart_hosts(), "")
+        }),
     }
 }
 
 /// The placement after a change of `plan`.
 pub(super) fn for_change(plan: &Plan, change: &Checked) -> String {
-    write(plan, change.before(), change.assessment(), "required")
+    write(plan, change.before(), change.assessment(), &change.restart_hosts(), "required")
 }
 
 /// `need` is the last cell of each VM that moves.
-fn write(plan: &Plan, before: &Summary, after: &Assessment, need: &str) -> String {
+fn write(
+    plan: &Plan,
+    before: &Summary,
+    after: &Assessment,
+    restarts: &[Option<HostIndex>],
+    need: &str,
+) -> String {
     let [status_now, status_planned] =
         [before.status, after.uncounted_summary().status].map(|status| status.key());
-    let rows = table(after, &after.placement, TABLE_EFFORT);
+    let rows = table(&after.cluster, &after.placement, restarts);
     // The table has a row for each VM that is part of the placement.
     let placed = members(plan).zip(&after.cluster.vms).filter(|(_, vm)| vm.unit.is_some());
     let rows = rows.iter().zip(placed).map(|(row, ((group, member), _))| {

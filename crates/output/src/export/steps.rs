@@ -1,6 +1,6 @@
 //! Turns a checked change into the steps of a script, each with its method and time.
 
-use headroom_analysis::advice::moves::{Advice, Move, MoveMethod, MoveTime};
+use headroom_analysis::advice::moves::{Move, MoveMethod, MoveTime};
 use headroom_analysis::advice::recommendation::{Advised, Checked, Route};
 use headroom_analysis::advice::reversal::displaced_again;
 use headroom_analysis::analysis::{Analysis, PlacementGoal};
@@ -70,7 +70,7 @@ pub(super) fn runbook(change: &Checked, purpose: Vec<String>, automatic_count: u
         runbook.tasks.extend(preparations.into_iter().map(Task::Manual));
         runbook.tasks.extend(pacemaker_prerequisite(change, &assessment.cluster, &single.steps));
         runbook.tasks.extend(ordered_tasks(route, single.steps.len()));
-        let mut text = report::moves::moves(&assessment.cluster, &Advice::Moves(single));
+        let mut text = report::moves::moves(&assessment.cluster, &single);
         // The preparations are steps of their own.
         let prepared = preparation_steps(
             &assessment.cluster,

@@ -1,30 +1,23 @@
-//! The JSON form of the advice: recommended actions, purchases and growth.
+//! The JSON form of the advice: recommended actions and growth.
 
 #![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
-use headroom_analysis::advice::{self, BracketEnd, SmallestHost as Smallest};
+use headroom_analysis::advice;
 use headroom_analysis::analysis::Analysis;
-use headroom_model::model::{Plan, ProbeVm};
-use headroom_model::settings::Effort;
 use headroom_solver::placement::Answer;
-use headroom_solver::survival::Cause;
 use headroom_text::report::advice::{action_sentences, describe, describe_all};
 use headroom_text::report::blocks::{Block, Row, TextSection};
 use serde::Serialize;
 
 use super::change::ClusterChange;
 use super::number::Number;
-use super::placement::VmSize;
 use super::reason::Impossible;
 
-/// Recommended actions, purchases and the capacity forecast.
+/// Recommended actions and the capacity forecast.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Advice {
-    /// For the failures to tolerate, and for one more.
-    pub hosts_to_buy: Vec<HostsToBuy>,
-    pub frontier: Option<Frontier>,
     /// `None` if the plan specifies no growth.
     pub growth: Option<Growth>,
     /// Every result as text and tables, starting with the next step.
@@ -57,8 +50,7 @@ pub struct RecommendedAction {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Answered {
-    /// `next`, `moves`, `start`, `balance`, `hosts`, `worth`, `off`, `frontier`, `storage`, `readiness`, `migration`
-    /// or `growth`.
+    /// `next`, `moves`, `start`, `balance`, `worth`, `off`, `storage`, `readiness`, `migration` or `growth`.
     pub topic: &'static str,
     /// The heading of the section.
     pub title: &'static str,
@@ -82,132 +74,6 @@ pub struct Figures {
     pub rows: Vec<Vec<String>>,
 }
 
-/// What must be bought so that a number of hosts can fail.
-#[derive(Debug, Clone, PartialEq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
-pub struct HostsToBuy {
-    /// The number of failures to tolerate.
-    pub failures: u32,
-    /// `possible`, `impossible` or `undecided` with the present hosts.
-    pub verdict: &'static str,
-    /// Unless `possible`, the results for up to six of the largest host classes.
-    pub classes: Vec<HostsOfClass>,
-    /// The cheapest mix of two classes. It needs two priced classes, and hosts as the failure unit.
-    pub cheapest: Option<CheapestHosts>,
-    /// The number of classes that were left out.
-    pub other_classes: Number,
-    /// One additional host with the cores of the largest class, in steps of 16 GiB.
-    pub smallest_host: Option<SmallestHost>,
-    /// The status with the advised hosts, and with VMs moved if that helps. `None` if no hosts are advised, or they
-    /// would break a check that passes now.
-    pub status: Option<&'static str>,
-}
-
-/// Hosts of several classes that cost least.
-#[derive(Debug, Clone, PartialEq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
-pub struct CheapestHosts {
-    /// The price of all these hosts.
-    pub price: Number,
-    /// Whether every cheaper combination is proved insufficient.
-    pub is_proved: bool,
-    pub hosts: Vec<HostsAtPrice>,
-}
-
-/// Hosts of one class among them.
-#[derive(Debug, Clone, PartialEq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
-pub struct HostsAtPrice {
-    /// The memory of each host.
-    pub memory_mib: Number,
-    /// The physical cores of each host.
-    pub cores: u32,
-    /// The number to buy.
-    pub hosts: u32,
-    /// The price of one host.
-    pub price_each: u32,
-}
-
-/// How many hosts of one class are enough.
-#[derive(Debug, Clone, PartialEq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
-pub struct HostsOfClass {
-    /// The memory of each host.
-    pub memory_mib: Number,
-    /// The physical cores of each host.
-    pub cores: u32,
-    /// A sufficient number of additional hosts. `None` if none was found.
-    pub enough: Option<u32>,
-    /// The fault domains for these hosts. Empty if hosts fail individually.
-    pub for_fault_domains: Vec<HostsForDomain>,
-    /// A number that is proved insufficient by `reason` or `lacksVotes`.
-    pub too_few: Option<u32>,
-    pub reason: Option<Impossible>,
-    /// Whether fewer hosts have enough capacity, but would lose quorum.
-    pub lacks_votes: bool,
-}
-
-/// Further hosts of one fault domain.
-#[derive(Debug, Clone, PartialEq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
-pub struct HostsForDomain {
-    /// The name of the fault domain.
-    pub fault_domain: String,
-    /// The number to add there.
-    pub hosts: u32,
-}
-
-/// The memory that a single further host needs.
-#[derive(Debug, Clone, PartialEq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
-pub struct SmallestHost {
-    /// The physical cores of the host.
-    pub cores: u32,
-    /// A sufficient size. `None` if none was found.
-    pub enough_mib: Option<Number>,
-    /// A size that is proved insufficient.
-    pub too_little_mib: Option<Number>,
-    /// Whether it is proved that no size is sufficient.
-    pub no_memory_is_enough: bool,
-    pub reason: Option<Impossible>,
-}
-
-/// How many VMs of two sizes fit together.
-#[derive(Debug, Clone, PartialEq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
-pub struct Frontier {
-    /// The number of failures to tolerate.
-    pub failures: u32,
-    /// The size that `first` counts.
-    pub first_size: VmSize,
-    /// The size that `atLeast` and `atMost` count.
-    pub second_size: VmSize,
-    /// Empty unless the existing VMs fit.
-    pub points: Vec<Point>,
-}
-
-/// How many of the first size, and how many of the second in addition.
-#[derive(Debug, Clone, PartialEq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
-pub struct Point {
-    /// The number of VMs of the first size.
-    pub first: u32,
-    /// A number of the second size that fits.
-    pub at_least: u32,
-    /// The proved upper bound for the second size.
-    pub at_most: u32,
-    /// Why one more than `at_most` does not fit. `None` if it already does not fit with fewer VMs of the first size.
-    pub reason: Option<Impossible>,
-}
-
 /// How long the capacity lasts.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -219,16 +85,15 @@ pub struct Growth {
     pub percent_per_month: Number,
     /// Up to 120 months or 100,000 VMs.
     pub months_looked_at: u32,
-    /// The last month that is proved to fit. `None`: not even now.
-    pub holds_until: Option<Month>,
-    /// The first month that is proved not to fit, to exceed a platform limit, or to lose quorum or storage.
-    pub ends_in: Option<Month>,
-    /// `None` unless the VMs are proved not to fit.
-    pub reason: Option<Impossible>,
-    /// The last month found in which no check fails or is worse than now, and the plan's margins hold.
+    /// The last month found up to which the cluster is `safe` or `tight`, and the plan's margins hold. `None`: not
+    /// even now.
     pub verified_until: Option<Month>,
     /// The status in the month `verifiedUntil`.
     pub status: Option<&'static str>,
+    /// The first month in which a check stops passing, or a margin is used up. It is 0 if a check fails now.
+    pub ends_in: Option<Month>,
+    /// The proof that no placement fits the VMs of that month. `None` if something else ends the growth.
+    pub reason: Option<Impossible>,
 }
 
 /// A month from now.
@@ -243,11 +108,6 @@ pub struct Month {
 }
 
 impl Advice {
-    /// The advice for a plan. It is empty if the plan has errors.
-    pub fn from_plan(plan: &Plan, effort: Effort) -> Advice {
-        Advice::new(&Analysis::new(plan, effort))
-    }
-
     pub(super) fn new(analysis: &Analysis) -> Advice {
         let fixes = analysis.next_actions(&mut |_| {});
         let actions = fixes.iter().flat_map(|fixes| &fixes.actions);
@@ -271,8 +131,6 @@ impl Advice {
         Advice {
             power_off,
             actions: actions.collect(),
-            hosts_to_buy: analysis.advice().hosts_to_buy().iter().map(HostsToBuy::new).collect(),
-            frontier: analysis.advice().frontier().map(Frontier::new),
             growth: analysis.advice().growth().map(Growth::new),
             answers: describe_all(analysis).into_iter().map(Answered::new).collect(),
         }
@@ -310,147 +168,21 @@ impl Answered {
     }
 }
 
-/// The value at one end of a bisection's bracket, such as a host count or a month.
-fn bound_value(bound: &Option<BracketEnd>) -> Option<u32> {
-    bound.as_ref().map(|bound| bound.number)
-}
-
-/// The proof that the VMs do not fit at this bound, if there is one.
-fn infeasibility_proof(bound: &Option<BracketEnd>) -> Option<Impossible> {
-    let trial = &bound.as_ref()?.tried;
-    match &trial.answer {
-        Answer::Impossible(refutation) => Some(Impossible::new(&trial.cluster, refutation)),
-        Answer::Placed(_) | Answer::Undecided => None,
-    }
-}
-
-/// Whether the VMs fit at this bound, but the cluster lacks quorum.
-fn loses_quorum(bound: &Option<BracketEnd>) -> bool {
-    let trial = bound.as_ref().map(|bound| &bound.tried);
-    trial.is_some_and(|trial| {
-        matches!(trial.answer, Answer::Placed(_)) && trial.health().cause() == Some(Cause::Votes)
-    })
-}
-
-/// The number of hosts that each fault domain gains at this bound.
-fn hosts_by_domain(bound: &Option<BracketEnd>) -> Vec<HostsForDomain> {
-    let domains = bound.as_ref().map_or(&[][..], |bound| &bound.tried.domains);
-    let nonempty = domains.iter().filter(|(_, hosts)| *hosts > 0);
-    let entries =
-        nonempty.map(|(name, hosts)| HostsForDomain { fault_domain: name.clone(), hosts: *hosts });
-    entries.collect()
-}
-
-fn vm_size(size: ProbeVm) -> VmSize {
-    VmSize { memory_mib: Number::mib(size.memory), vcpus: size.vcpus }
-}
-
-impl HostsToBuy {
-    /// The hosts to buy for a plan that has no host in service.
-    pub(super) fn needed(analysis: &Analysis) -> Vec<HostsToBuy> {
-        analysis.advice().hosts_needed().iter().map(HostsToBuy::new).collect()
-    }
-
-    fn new(purchases: &advice::Purchases) -> HostsToBuy {
-        // `above` is the smallest host count found sufficient, and `below` the largest found
-        // insufficient.
-        let classes = purchases.classes.iter().map(|class| HostsOfClass {
-            memory_mib: Number::mib(class.like.memory),
-            cores: class.like.cores,
-            enough: bound_value(&class.hosts.above),
-            for_fault_domains: hosts_by_domain(&class.hosts.above),
-            too_few: bound_value(&class.hosts.below),
-            reason: infeasibility_proof(&class.hosts.below),
-            lacks_votes: loses_quorum(&class.hosts.below),
-        });
-        HostsToBuy {
-            failures: purchases.failures,
-            verdict: match purchases.now.answer {
-                // Capacity is sufficient, but storage or another check is not.
-                Answer::Placed(_) if !purchases.needs_no_purchase() => "impossible",
-                Answer::Placed(_) => "possible",
-                Answer::Impossible(_) => "impossible",
-                Answer::Undecided => "undecided",
-            },
-            classes: classes.collect(),
-            cheapest: purchases.cheapest.as_ref().map(CheapestHosts::new),
-            other_classes: Number::count(purchases.other_classes as u64),
-            smallest_host: purchases.smallest.as_ref().map(SmallestHost::new),
-            status: purchases.outcome.as_ref().map(|(outcome, _)| outcome.summary.status.key()),
-        }
-    }
-}
-
-impl CheapestHosts {
-    fn new(mix: &advice::Mix) -> CheapestHosts {
-        let hosts = mix.hosts.iter().map(|(model, hosts)| HostsAtPrice {
-            memory_mib: Number::mib(model.memory),
-            cores: model.cores,
-            hosts: *hosts,
-            price_each: model.price.unwrap_or_default(),
-        });
-        CheapestHosts {
-            price: Number::count(mix.price),
-            is_proved: mix.is_cheapest,
-            hosts: hosts.collect(),
-        }
-    }
-}
-
-impl SmallestHost {
-    fn new(host: &Smallest) -> SmallestHost {
-        let mib =
-            |bound: &Option<BracketEnd>| Some(Number::mib(Smallest::memory(bound_value(bound)?)));
-        SmallestHost {
-            cores: host.like.cores,
-            enough_mib: mib(&host.steps.above),
-            too_little_mib: mib(&host.steps.below),
-            no_memory_is_enough: host.is_impossible(),
-            reason: infeasibility_proof(&host.steps.below),
-        }
-    }
-}
-
-impl Frontier {
-    fn new(frontier: &advice::Frontier) -> Frontier {
-        let points = frontier.points.iter().map(|point| {
-            let limit = point.found.limit.as_ref();
-            // The proof applies only if this point's own search produced the upper bound.
-            let binding_limit = limit.filter(|_| point.found.at_most == point.at_most);
-            Point {
-                first: point.first,
-                at_least: point.at_least,
-                at_most: point.at_most,
-                reason: binding_limit.map(|limit| Impossible::new(&point.base.cluster, limit)),
-            }
-        });
-        Frontier {
-            failures: frontier.failures,
-            first_size: vm_size(frontier.first),
-            second_size: vm_size(frontier.second),
-            points: points.collect(),
-        }
-    }
-}
-
 impl Growth {
     fn new(growth: &advice::Growth) -> Growth {
-        let month = |bound: &Option<BracketEnd>| {
-            let month = bound_value(bound)?;
-            Some(Month { month, vms: Number::count(growth.vms_in(month)) })
-        };
+        let month = |month: u32| Month { month, vms: Number::count(growth.vms_in(month)) };
+        let last_safe = growth.last_safe_month();
         Growth {
             failures: growth.failures,
             percent_per_month: Number::percent(growth.per_month),
             months_looked_at: growth.most,
-            holds_until: month(&growth.months.below),
-            ends_in: month(&growth.months.above),
-            reason: infeasibility_proof(&growth.months.above),
-            verified_until: growth.verified.as_ref().map(|(month, _)| Month {
-                month: *month,
-                vms: Number::count(growth.vms_in(*month)),
+            verified_until: last_safe.map(|(last, _)| month(last)),
+            status: last_safe.map(|(_, summary)| summary.status.key()),
+            ends_in: growth.end().map(month),
+            reason: growth.full_month().and_then(|full| match &full.tried.answer {
+                Answer::Impossible(proof) => Some(Impossible::new(&full.tried.cluster, proof)),
+                Answer::Placed(_) | Answer::Undecided => None,
             }),
-            status: growth.verified.as_ref().map(|(_, outcome)| outcome.summary.status.key()),
         }
     }
 }

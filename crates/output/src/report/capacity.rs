@@ -2,9 +2,8 @@
 
 use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::variants::MemoryAccounting;
-use headroom_assess::assess::{Assessment, Basis, BestCase, CapacityLevels, CapacityOnly};
+use headroom_assess::assess::{Assessment, Basis, BestPlacement, CapacityOnly};
 use headroom_assess::scheduler::{Prediction, PredictionKind};
-use headroom_model::settings::Effort;
 use headroom_solver::cluster::{Cluster, FailureUnit, Placement, UnitIndex, VmIndex};
 use headroom_solver::survival::{
     self, ClusterHealth, Health, QuorumAndStorage, Verdict, VmOutcome,
@@ -207,23 +206,36 @@ pub struct AfterFailure {
 }
 
 impl FailoverCapacity {
-    /// Builds the failover capacity section of the report. A refutation in `best_case` decides the
+    /// Builds the failover capacity section of the report. A refutation in `best_placement` decides the
     /// levels that their own search left open.
     pub(super) fn new(
         overview: Overview,
-        best_case: &BestCase,
+        best_placement: &BestPlacement,
         options: &Options,
     ) -> FailoverCapacity {
-        let (assessment, effort) = (overview.assessment(), overview.analysis().effort());
-        let only_target = options
-            .failures
-            .map(|_| CapacityLevels::at_target(overview.plan(), assessment, effort));
+        let (assessment, cluster) = (overview.assessment(), &overview.assessment().cluster);
+        let only_target = options.failures.map(|_| overview.capacity_at_target());
         let by_capacity = match &only_target {
             Some(levels) => assessment.capacity_only().with_levels(levels),
             None => overview.capacity_levels(),
         };
         let mut section =
-            FailoverCapacity::by_capacity(by_capacity.with_best_case(best_case), options, effort);
+            FailoverCapacity::by_capacity(by_capacity.with_best_placement(best_placement));
+        if options.restart_plans {
+            let plans = cluster.hosts_in_service().map(|host| RestartPlan {
+                failed_host: cluster.host_name(host),
+                then: AfterFailure::new(overview, &FailureUnit::host(host)),
+            });
+            section.restart_plans = Some(plans.collect());
+            let plans = cluster.single_failures().filter_map(|failed| {
+                Some(DomainRestartPlan {
+                    failed_domain: failed.name.clone()?,
+                    hosts: host_names(cluster, failed.hosts.iter().copied()),
+                    then: AfterFailure::new(overview, &failed),
+                })
+            });
+            section.domain_restart_plans = Some(plans.collect());
+        }
         let mut failures = overview.failures();
         if failures.is_lower_bound() && failures.count() < section.tolerated {
             failures = overview.with_exact_count().failures();
@@ -233,12 +245,8 @@ impl FailoverCapacity {
         section
     }
 
-    /// The same section, but `tolerated` counts only capacity, quorum and storage.
-    pub fn by_capacity(
-        by_capacity: CapacityOnly,
-        options: &Options,
-        effort: Effort,
-    ) -> FailoverCapacity {
+    /// The same section without restart plans. Its `tolerated` counts only capacity, quorum and storage.
+    pub fn by_capacity(by_capacity: CapacityOnly) -> FailoverCapacity {
         let (assessment, cluster) = (by_capacity.assessment, &by_capacity.assessment.cluster);
         let (basis, placed_by_headroom) = match assessment.basis {
             Basis::Given => ("given", 0),
@@ -270,23 +278,8 @@ impl FailoverCapacity {
             quorum: Quorum::new(assessment),
             data: Data::least_resilient(assessment),
             pools: Data::all_pools(assessment),
-            restart_plans: options.restart_plans.then(|| {
-                let plans = cluster.hosts_in_service().map(|host| RestartPlan {
-                    failed_host: cluster.host_name(host),
-                    then: AfterFailure::new(assessment, &FailureUnit::host(host), effort),
-                });
-                plans.collect()
-            }),
-            domain_restart_plans: options.restart_plans.then(|| {
-                let plans = cluster.single_failures().filter_map(|failed| {
-                    Some(DomainRestartPlan {
-                        failed_domain: failed.name.clone()?,
-                        hosts: host_names(cluster, failed.hosts.iter().copied()),
-                        then: AfterFailure::new(assessment, &failed, effort),
-                    })
-                });
-                plans.collect()
-            }),
+            restart_plans: None,
+            domain_restart_plans: None,
         }
     }
 }
@@ -346,12 +339,12 @@ impl FailingSet {
 
 impl AfterFailure {
     /// Evaluates the failure of one host, fault domain or site.
-    fn new(assessment: &Assessment, failed: &FailureUnit, effort: Effort) -> AfterFailure {
-        let cluster = &assessment.cluster;
+    fn new(overview: Overview, failed: &FailureUnit) -> AfterFailure {
+        let (assessment, cluster) = (overview.assessment(), &overview.assessment().cluster);
         let name = |vm| cluster.vm_name(vm);
         let vm_host =
             |(vm, host)| Home { vm: cluster.vm_name(vm), host: Some(cluster.host_name(host)) };
-        let result = assessment.tested_failures().evaluate_unit(failed, effort);
+        let result = overview.tested_failure(failed);
         let (outcome, verdict) = match result.blocker {
             Some(_) => (&result.expected, result.verdict),
             None => (&result.best_case, result.best_case.overall()),

@@ -53,19 +53,17 @@ mod summary;
 
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::Overview;
-use headroom_assess::assess::checks::SummaryStatus;
-use headroom_assess::scheduler::RestartState;
 use headroom_model::model::Plan;
 use serde::Serialize;
 
-pub use advice::{Advice, HostsToBuy};
+pub use advice::Advice;
 pub use amount::Amount;
 pub use capacity::FailoverCapacity;
 pub use change::ClusterChange;
 pub use clusters::{ClusterOfInventory, ClusterReport, Clusters};
 pub use hosts::HostMemory;
 pub use migration::Migration;
-pub use moves::{CheckedMoves, Moves, MovesProof, Step};
+pub use moves::{CheckedMoves, Step};
 pub use number::Number;
 pub use opened::{Opened, OpenedCluster, OpenedClusters, opened, opened_clusters};
 pub use options::{Effort, Options};
@@ -120,9 +118,6 @@ pub struct Report {
     pub problems: Vec<Problem>,
     /// `None` if there is an error or no host is in service.
     pub answers: Option<Sections>,
-    /// How many hosts the VMs need. Empty if a host is in service, or none is described. Their `verdict` refers to a
-    /// single host.
-    pub hosts_needed: Vec<HostsToBuy>,
 }
 
 /// The answers to the three questions.
@@ -135,8 +130,6 @@ pub struct Sections {
     pub failover_capacity: FailoverCapacity,
     pub migration: Migration,
     pub placement: Placement,
-    /// The fewest moves after which the VMs fit, by capacity alone; `None`: not requested.
-    pub moves: Option<Moves>,
     /// The recommended moves by all checks, as in the text and the scripts; `None`: not requested.
     pub checked_moves: Option<CheckedMoves>,
     /// `None` unless asked for.
@@ -178,12 +171,8 @@ pub fn from_analysis(analysis: &Analysis, options: &Options) -> Report {
         pools: plan.pools.iter().map(|pool| PoolSettings::new(pool, plan)).collect(),
         operations: Operations::new(plan, plan),
         hosts: HostMemory::from_plan(plan),
-        problems: problems(&analysis.problems_with_best_case(), Some(plan)),
+        problems: problems(&analysis.problems_with_best_placement(), Some(plan)),
         answers: overview.map(|overview| sections(overview.with_exact_count(), options)),
-        hosts_needed: match overview {
-            Some(_) => Vec::new(),
-            None => HostsToBuy::needed(analysis),
-        },
     }
 }
 
@@ -192,7 +181,7 @@ fn sections(overview: Overview, options: &Options) -> Sections {
     let (plan, analysis, assessment) =
         (overview.plan(), overview.analysis(), overview.assessment());
     // The exact count of failures reuses the levels, so they come first.
-    let failover_capacity = FailoverCapacity::new(overview, overview.best_case(), options);
+    let failover_capacity = FailoverCapacity::new(overview, overview.best_placement(), options);
     Sections {
         summary: Summary {
             headroom: Some(SummaryHeadroom::new(overview)),
@@ -201,9 +190,8 @@ fn sections(overview: Overview, options: &Options) -> Sections {
         },
         failover_capacity,
         migration: Migration::new(plan, &assessment.migration),
-        placement: placement_section(overview),
+        placement: Placement::new(overview),
         checked_moves: options.moves.then(|| CheckedMoves::new(overview)),
-        moves: options.moves.then(|| Moves::new(&assessment.cluster, overview.moves_by_capacity())),
         advice: options.advice.then(|| Advice::new(analysis)),
         readiness: options.advice.then(|| Readiness::new(analysis)),
         rules: options.rules.then(|| Rules::new(overview)),
@@ -211,27 +199,6 @@ fn sections(overview: Overview, options: &Options) -> Sections {
         outages: options.outage.then(|| Outages::new(plan, assessment, analysis.timelines())),
         year: options.year.then(|| analysis.year()).flatten().map(Year::new),
     }
-}
-
-/// The proposed placement and the best-case headroom.
-fn placement_section(overview: Overview) -> Placement {
-    let (assessment, best_case) = (overview.assessment(), overview.best_case());
-    let mut placement = Placement::new(
-        overview.plan(),
-        overview.analysis().policy(),
-        &assessment.cluster,
-        &best_case.planned,
-        &best_case.headroom,
-    );
-    placement.freedom = freedom::Freedom::new(overview);
-    if assessment.restart.state == RestartState::Pass && overview.status() != SummaryStatus::NotSafe
-    {
-        placement.headroom.with_restart_check = Some(match overview.headroom() {
-            Some(headroom) => headroom.vms.min(best_case.headroom.at_least),
-            None => overview.best_case_with_restart_check().vms,
-        });
-    }
-    placement
 }
 
 /// Renders the report as indented JSON, with fields in a fixed order.

@@ -156,8 +156,7 @@ pub struct Year {
     pub methods: Vec<YearByMethod>,
     /// The hosts or fault domains in service.
     pub failure_units: u32,
-    /// How many may be down by capacity, quorum and storage. It is below the target if a check fails, and 0 without
-    /// HA.
+    /// How many may be down while every check passes, as `summary.failuresTolerated`.
     pub tolerated: Option<u32>,
     /// The probability that more than `tolerated` are down simultaneously. `None` if the MTBF is 0.
     pub chance_beyond: Option<f64>,

@@ -58,7 +58,7 @@ fn capacity_part(analysis: &Analysis, options: &Options) -> Part<FailoverCapacit
     Part {
         problems: problems(analysis.problems(), Some(analysis.plan())),
         answer: analysis.overview().map(|overview| {
-            FailoverCapacity::new(overview, &overview.assessment().best_case, options)
+            FailoverCapacity::new(overview, &overview.assessment().best_placement, options)
         }),
     }
 }
@@ -80,6 +80,6 @@ pub fn placement(plan: &Plan, options: &Options) -> Part<Placement> {
     let analysis = super::analysis(plan, options);
     Part {
         problems: problems(analysis.problems(), Some(analysis.plan())),
-        answer: analysis.overview().map(super::placement_section),
+        answer: analysis.overview().map(Placement::new),
     }
 }

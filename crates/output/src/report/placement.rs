@@ -1,9 +1,8 @@
 //! The JSON form of the proposed placement and the headroom.
 
-use headroom_model::model::Plan;
-use headroom_model::settings::EffectivePolicy;
-use headroom_solver::cluster::{Cluster, probe_vm};
-use headroom_solver::placement::{self, Answer};
+use headroom_analysis::analysis::overview::Overview;
+use headroom_solver::cluster::probe_vm;
+use headroom_solver::placement::{Answer, CapacityBound};
 use headroom_solver::survival::QuorumAndStorage;
 use serde::Serialize;
 
@@ -35,7 +34,7 @@ pub struct Placement {
     pub by_spare_host_theorem: Option<bool>,
     /// The failure that no placement survives.
     pub refutation: Option<Impossible>,
-    /// How many more VMs fit if all VMs may move.
+    /// How many more VMs fit.
     pub headroom: Headroom,
     /// How much the placement matters, by every check.
     #[serde(flatten)]
@@ -49,9 +48,9 @@ pub struct Placement {
 pub struct Headroom {
     /// The size.
     pub vm: VmSize,
-    /// How many certainly fit by capacity alone, if any VM may move. Plan with `summary.headroom`, which passes all checks.
-    pub at_least: u32,
-    /// More than this certainly do not fit.
+    /// The VMs that can be added, as `summary.headroom.vms`.
+    pub vms: u32,
+    /// More than this certainly do not fit, even if all VMs move. This many need not be safe.
     pub at_most: u32,
     /// Whether the existing VMs fit.
     pub all_present_fit: bool,
@@ -59,9 +58,6 @@ pub struct Headroom {
     pub reason: Option<Impossible>,
     /// The platform limit that one more than `atMost` would exceed, if that ends the count.
     pub platform_limit: Option<PlatformLimit>,
-    /// How many fit with the restart check and the CPU check still passing, and no VM moved.
-    /// `null`: the restart check does not pass without them, or the cluster is not safe.
-    pub with_restart_check: Option<u32>,
 }
 
 /// A limit of the platform that ends the headroom.
@@ -87,19 +83,12 @@ pub struct VmSize {
 }
 
 impl Placement {
-    /// Builds the placement section from the results of the placement and headroom searches.
-    pub fn new(
-        plan: &Plan,
-        policy: &EffectivePolicy,
-        cluster: &Cluster,
-        planned: &Answer,
-        headroom: &placement::Headroom,
-    ) -> Placement {
-        let headroom = Headroom::new(plan, policy, cluster, headroom);
+    pub(super) fn new(overview: Overview) -> Placement {
+        let (cluster, evidence) = (&overview.assessment().cluster, overview.best_placement());
         let quorum_and_storage = QuorumAndStorage::from_cluster(cluster);
         let health = quorum_and_storage.after(cluster.failures);
         let undecided = Placement {
-            freedom: Freedom::default(),
+            freedom: Freedom::new(overview),
             failures: cluster.failures,
             verdict: "undecided",
             votes: health_key(health.votes),
@@ -108,9 +97,9 @@ impl Placement {
             spares: None,
             by_spare_host_theorem: None,
             refutation: None,
-            headroom,
+            headroom: Headroom::new(overview, &evidence.bound),
         };
-        match planned {
+        match &evidence.planned {
             Answer::Placed(planned) => Placement {
                 verdict: "possible",
                 placement: Some(vm_hosts(cluster, &planned.placement)),
@@ -129,21 +118,16 @@ impl Placement {
 }
 
 impl Headroom {
-    fn new(
-        plan: &Plan,
-        policy: &EffectivePolicy,
-        cluster: &Cluster,
-        headroom: &placement::Headroom,
-    ) -> Headroom {
-        let probe = probe_vm(plan, policy);
+    fn new(overview: Overview, bound: &CapacityBound) -> Headroom {
+        let cluster = &overview.assessment().cluster;
+        let probe = probe_vm(overview.plan(), overview.analysis().policy());
         Headroom {
             vm: VmSize { memory_mib: Number::mib(probe.memory), vcpus: probe.vcpus },
-            at_least: headroom.at_least,
-            at_most: headroom.at_most,
-            all_present_fit: headroom.base_fits,
-            with_restart_check: None,
-            reason: headroom.limit.as_ref().map(|refutation| Impossible::new(cluster, refutation)),
-            platform_limit: headroom
+            vms: overview.headroom().map_or(0, |headroom| headroom.vms),
+            at_most: bound.at_most,
+            all_present_fit: bound.base_fits,
+            reason: bound.limit.as_ref().map(|refutation| Impossible::new(cluster, refutation)),
+            platform_limit: bound
                 .platform_limit
                 .map(|limit| PlatformLimit { kind: limit.key(), text: limit.phrase() }),
         }

@@ -2,14 +2,13 @@
 
 use headroom_analysis::advice::headroom::VerifiedHeadroom;
 use headroom_analysis::analysis::overview::Overview;
-use headroom_analysis::capacity::utilization::Utilization;
+use headroom_analysis::capacity::memory_sum::MemorySum;
 use headroom_assess::assess::Assessment;
 use headroom_assess::assess::addition::HeadroomLimit;
 use headroom_assess::assess::checks::{self, CheckState};
 use headroom_assess::assess::tolerance::{Tolerance, ToleranceRow};
 use headroom_model::model::MemoryBasis;
 use headroom_model::settings::choices::Choice;
-use headroom_model::units::Memory;
 use headroom_solver::survival::Verdict;
 use headroom_text::report::advice::FixText;
 use headroom_text::report::advice::condition;
@@ -52,12 +51,12 @@ pub struct Summary {
     pub after_fix: Option<AfterFix>,
 }
 
-/// The memory of the protected VMs, and the capacity without the largest hosts that the target lets fail.
+/// The memory sum for the failure within the target that leaves the hosts fullest.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct MemoryUse {
-    /// What the protected VMs need, with overhead.
+    /// What the VMs that restart or keep running need, with overhead.
     pub needed_mib: Number,
     /// What the remaining hosts offer, after their reserves.
     pub remaining_mib: Number,
@@ -67,12 +66,11 @@ pub struct MemoryUse {
 
 impl MemoryUse {
     fn new(assessment: &Assessment) -> MemoryUse {
-        let usage = Utilization::new(&assessment.cluster);
-        let mib = |kib: i64| Number::mib(Memory::from_kib(kib.max(0) as u64));
+        let sum = MemorySum::new(assessment);
         MemoryUse {
-            needed_mib: mib(usage.needed_kib),
-            remaining_mib: mib(usage.available_kib),
-            full_percent: usage.percent().map(Number::count),
+            needed_mib: Number::mib(sum.needed()),
+            remaining_mib: Number::mib(sum.remaining()),
+            full_percent: sum.percent().map(Number::count),
         }
     }
 }

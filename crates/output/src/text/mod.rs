@@ -18,9 +18,9 @@ pub use printable::{is_unprintable, printable};
 
 use headroom_analysis::analysis::Analysis;
 use headroom_model::base::problem::{Problem, Severity};
-use headroom_text::report::advice;
 use headroom_text::report::blocks::TextSection;
 use headroom_text::report::brief::{AdviceName, Brief};
+use headroom_text::report::summary;
 
 use crate::report::Options;
 
@@ -43,9 +43,8 @@ pub fn outline(
 ) -> Outline {
     let mut outline = Outline::new(details);
     let Some(overview) = analysis.overview() else {
-        if let Some(text) = advice::describe_needed(analysis) {
-            outline.heading("Hosts needed");
-            outline.text(1, &text);
+        if let Some(section) = summary::hosts_needed(analysis) {
+            outline.section(&section);
         }
         return outline;
     };

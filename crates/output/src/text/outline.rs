@@ -2,6 +2,7 @@
 
 use headroom_model::base::words::counted;
 use headroom_text::report::blocks::{Block, Cell, Table, TextSection};
+use headroom_text::report::summary::Section;
 
 use super::printable::printable;
 
@@ -116,6 +117,12 @@ impl Outline {
             heads: headers.iter().map(|header| printable(header)).collect(),
             rows: rows.iter().map(row).collect(),
         });
+    }
+
+    /// Adds a section of the full report under its heading.
+    pub(super) fn section(&mut self, section: &Section) {
+        self.heading(section.title);
+        self.blocks(1, &section.blocks);
     }
 
     /// Adds the headline and the blocks of a section.

@@ -24,9 +24,9 @@ pub(super) fn selected(
         restarts(&mut outline, analysis, assessment);
     }
     if options.moves
-        && let Some(text) = advice::moves_with_status(analysis)
+        && let Some((headline, text)) = advice::moves_with_status(analysis)
     {
-        moves(&mut outline, text);
+        moves(&mut outline, &headline, text);
     }
     if options.advice {
         all_advice(&mut outline, analysis);
@@ -105,9 +105,9 @@ fn all_advice(outline: &mut Outline, analysis: &Analysis) {
     outline.mark_shortened();
 }
 
-fn moves(outline: &mut Outline, text: MovesText) {
+fn moves(outline: &mut Outline, headline: &str, text: MovesText) {
     outline.heading("Moves");
-    outline.paragraphs(1, [text.headline]);
+    outline.paragraphs(1, [headline]);
     outline.paragraphs(1, text.why.into_iter().chain(text.times));
     let rows = text.rows.into_iter();
     let rows = rows.map(|row| vec![row.step, row.vm, row.from, row.to, row.time, row.downtime]);

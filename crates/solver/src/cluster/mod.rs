@@ -54,7 +54,7 @@ pub use index::{HostIndex, KindIndex, UnitIndex, VmIndex};
 pub use limits::PlatformLimit;
 pub use move_restrictions::CpuFit;
 pub use placement::{Placement, Planned};
-pub use probe::{probe_vm, second_probe_vm};
+pub use probe::probe_vm;
 pub use rules::{PlanRules, Rule};
 pub use size::{Dimension, Size};
 pub use soft_affinity::SoftAffinity;

@@ -1,7 +1,6 @@
-//! The VM sizes in which headroom is counted.
+//! The VM size in which headroom is counted.
 
 use headroom_model::base::sorting::sort_by_key;
-use headroom_model::model::bounds::{MAX_CPUS, MAX_VM_MEMORY};
 use headroom_model::model::{Plan, ProbeVm};
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::units::Memory;
@@ -11,33 +10,16 @@ use crate::cluster::sizing::{is_counted, restart_memory};
 /// The VM size in which headroom is counted. It defaults to the typical size in the plan.
 pub fn probe_vm(plan: &Plan, policy: &EffectivePolicy) -> ProbeVm {
     let default_size = ProbeVm { memory: Memory::from_gib(8), vcpus: 2 };
-    plan.probe.or_else(|| typical_size(plan, policy, None)).unwrap_or(default_size)
+    plan.probe.or_else(|| typical_size(plan, policy)).unwrap_or(default_size)
 }
 
-/// The second VM size, for headroom in a mix of two sizes. It defaults to the typical size
-/// other than the first, or else to twice the first.
-pub fn second_probe_vm(plan: &Plan, policy: &EffectivePolicy) -> ProbeVm {
-    let first = probe_vm(plan, policy);
-    let doubled = ProbeVm {
-        memory: Memory::from_kib(first.memory.kib().saturating_mul(2)).min(MAX_VM_MEMORY),
-        vcpus: first.vcpus.saturating_mul(2).min(MAX_CPUS),
-    };
-    plan.second_probe.or_else(|| typical_size(plan, policy, Some(first))).unwrap_or(doubled)
-}
-
-/// The most frequent size among the counted VMs, other than `excluded`. If several are equally
+/// The most frequent size among the counted VMs. If several are equally
 /// frequent, it is the size of the median VM, or of the larger of the two middle ones.
-fn typical_size(
-    plan: &Plan,
-    policy: &EffectivePolicy,
-    excluded: Option<ProbeVm>,
-) -> Option<ProbeVm> {
+fn typical_size(plan: &Plan, policy: &EffectivePolicy) -> Option<ProbeVm> {
     let mut groups = Vec::new();
     for vm in plan.vms.iter().filter(|vm| is_counted(policy, vm)) {
         let size = ProbeVm { memory: restart_memory(policy, vm), vcpus: vm.vcpus };
-        if Some(size) != excluded {
-            groups.push((size, u64::from(vm.count)));
-        }
+        groups.push((size, u64::from(vm.count)));
     }
     sort_by_key(&mut groups, |(size, _)| (size.memory, size.vcpus));
     let vms = |groups: &[(ProbeVm, u64)]| groups.iter().map(|(_, count)| count).sum::<u64>();

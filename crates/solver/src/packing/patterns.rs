@@ -313,23 +313,6 @@ impl PatternProgram {
         }
     }
 
-    /// Adds the contents of each host in a known packing as a pattern, which speeds up convergence.
-    pub(crate) fn seed_patterns(&mut self, batches: &[Batch], assignments: &[Assignment]) {
-        for class in 0..self.classes.len() {
-            for host in self.classes[class].hosts.clone() {
-                let counts = batches.iter().map(|batch| {
-                    let on_host = assignments.iter().filter(|assignment| assignment.host == host);
-                    let of_kind = on_host.filter(|assignment| assignment.kind == batch.kind);
-                    of_kind.map(|assignment| assignment.count).sum()
-                });
-                let counts: Vec<u32> = counts.collect();
-                if !self.has_pattern(class, &counts) {
-                    self.add_pattern(class, counts);
-                }
-            }
-        }
-    }
-
     fn has_pattern(&self, class: usize, counts: &[u32]) -> bool {
         self.patterns.iter().any(|pattern| pattern.class == class && pattern.counts == counts)
     }

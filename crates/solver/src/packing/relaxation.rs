@@ -106,12 +106,7 @@ pub(crate) fn shares_maximizing(
 }
 
 /// The penalty for an unplaced unit of `kind`, where a unit of the `maximized` kind costs 1.
-pub(crate) fn unplaced_cost(
-    cluster: &Cluster,
-    need: Need,
-    maximized: KindIndex,
-    kind: KindIndex,
-) -> f64 {
+fn unplaced_cost(cluster: &Cluster, need: Need, maximized: KindIndex, kind: KindIndex) -> f64 {
     if maximized == kind {
         1.0
     } else {

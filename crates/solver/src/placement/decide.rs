@@ -125,4 +125,21 @@ impl Planner<'_> {
         let (failed, reason) = refute_batches(self.cluster, batches, self.failures, self.effort)?;
         Some(Refutation { failed, reason })
     }
+
+    /// Whether demands and constraints are the same before and after a failure, so that survival
+    /// reduces to bin packing.
+    fn is_pure_packing(&self, batches: &[Batch]) -> bool {
+        let cluster = self.cluster;
+        let all_rules_are_hard = cluster.exclusion_is_hard || cluster.exclusion_groups.is_empty();
+        let has_only_host_rules = !cluster.has_location_exclusion() && !cluster.has_fallbacks();
+        all_rules_are_hard
+            && has_only_host_rules
+            && batches.iter().all(|batch| {
+                let kind = cluster.kind(batch.kind);
+                kind.restarts
+                    && kind.running == kind.restart
+                    && kind.running == kind.least
+                    && cluster.bound_to(batch.kind).is_none()
+            })
+    }
 }

@@ -30,13 +30,6 @@ pub struct MaxPacking {
     pub arrangement: Arrangement,
 }
 
-impl MaxPacking {
-    /// The assignments of the placed units.
-    pub(super) fn assignments(&self) -> &[Assignment] {
-        &self.arrangement.packing.puts
-    }
-}
-
 impl Planner<'_> {
     /// Packs all other batches, and as many units of `kind` as fit. Returns `None` if the other
     /// batches could not be placed, or if no hosts qualify as spares.
@@ -108,7 +101,7 @@ impl Planner<'_> {
         refilled.flatten().min_by_key(|trial| trial.unplaced)
     }
 
-    pub(super) fn finish(&self, partial: &PartialPacking, pinned: &[Assignment]) -> MaxPacking {
+    fn finish(&self, partial: &PartialPacking, pinned: &[Assignment]) -> MaxPacking {
         MaxPacking {
             unplaced: partial.unplaced,
             arrangement: Arrangement {

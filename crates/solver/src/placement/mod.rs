@@ -31,22 +31,21 @@
 
 use serde::{Deserialize, Serialize};
 
+pub mod capacity_bound;
 mod consolidate;
 mod decide;
 mod domains;
 pub mod eject;
 mod exhaustive;
-pub mod gap;
-pub mod headroom;
 pub mod loads;
 mod max_packing;
 mod preferred;
 mod refutation;
 pub mod spares;
 
+pub use capacity_bound::{CapacityBound, capacity_bound};
 pub use domains::clusters_preserving_spread;
 pub use domains::joined;
-pub use headroom::{Headroom, headroom};
 pub use refutation::{Refutation, first_refuted, refute_all_placements};
 
 use headroom_model::settings::Effort;
@@ -383,23 +382,6 @@ impl<'a> Planner<'a> {
             pinned.push(Assignment { kind, host, count });
         }
         Some(PinnedStart { free, pinned, unpinned })
-    }
-
-    /// The number of additional units of `kind` that fit on the non-spare hosts. Returns 0 unless
-    /// the spare-host theorem guarantees survival without a test.
-    pub(crate) fn extra_fit_count(&self, arrangement: &Arrangement, kind: KindIndex) -> u32 {
-        if !arrangement.by_theorem {
-            return 0;
-        }
-        let mut free = FreeCapacity::empty(self.cluster, false);
-        for assignment in &arrangement.packing.puts {
-            free.put(&self.cluster.kind(assignment.kind).most, assignment.host, assignment.count);
-        }
-        let claim = &self.cluster.kind(kind).most;
-        free.without(&arrangement.spares)
-            .open_hosts()
-            .map(|host| free.fit_count(claim, host, 1_000_000))
-            .sum()
     }
 
     /// Tries packings that survive by the spare-host theorem, and then packings that need a failure

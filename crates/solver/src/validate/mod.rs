@@ -185,8 +185,8 @@ fn check_e1001_no_host(plan: &Plan, problems: &mut Vec<Problem>) {
         Problem::warning(
             code::NO_HOST,
             place,
-            "No host is in service, so Headroom calculates how many hosts the VMs need.".to_owned(),
-            "Enter a host count to check which failures the cluster survives.",
+            "No host is in service, so there is no cluster to assess.".to_owned(),
+            "Enter a host count, or size new hosts for the VMs.",
         )
     } else {
         Problem::error(

@@ -5,9 +5,7 @@
 
 pub mod bars;
 pub mod curves;
-pub mod frontier;
 pub mod hosts;
-pub mod levels;
 mod plot;
 pub mod ranges;
 pub mod runway;

@@ -1,8 +1,8 @@
 //! Growth chart with one bar per month. Bars above the capacity line show how many more VMs fit,
 //! and bars below it show the excess.
 //!
-//! Bar heights are relative to the last month proved to fit (`months.below`) or the first proved
-//! not to (`months.above`). The months between them are marked as undecided.
+//! Bar heights are relative to the last month that is Safe or Tight, or to the first that is ruled
+//! out. The months between them are marked as undecided.
 
 use headroom_analysis::advice::Growth;
 
@@ -17,71 +17,46 @@ const MIN_BAR_HEIGHT: f64 = 3.0;
 /// The free capacity in one month of the forecast.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MonthCapacity {
-    /// All VMs fit, with capacity for at least this many more of the same mix.
+    /// Every check passes, with capacity for at least this many more of the same mix.
     Left(u64),
     /// The VMs are neither proved to fit nor proved not to.
     Undecided,
-    /// Not all VMs fit. The value counts the VMs added since the first such month, inclusive.
+    /// The month is ruled out. The value counts the VMs added since the first such month, inclusive.
     Beyond(u64),
 }
 
 impl MonthCapacity {
     /// The state of one month of the forecast.
-    pub(crate) fn for_month(growth: &Growth, month: u32) -> MonthCapacity {
-        let (last_fitting, first_full) = (&growth.months.below, &growth.months.above);
+    fn for_month(growth: &Growth, month: u32) -> MonthCapacity {
         let vms = growth.vms_in(month);
-        match (last_fitting, first_full) {
-            (Some(last), _) if month <= last.number => {
-                MonthCapacity::Left(growth.vms_in(last.number).saturating_sub(vms))
+        match (growth.last_safe_month(), growth.end()) {
+            (Some((last, _)), _) if month <= last => {
+                MonthCapacity::Left(growth.vms_in(last).saturating_sub(vms))
             }
-            (_, Some(first)) if month >= first.number => {
-                let max_fitting = growth.vms_in(first.number).saturating_sub(1);
-                MonthCapacity::Beyond(vms.saturating_sub(max_fitting))
+            (_, Some(end)) if month >= end => {
+                MonthCapacity::Beyond(vms.saturating_sub(growth.vms_in(end).saturating_sub(1)))
             }
             _ => MonthCapacity::Undecided,
         }
     }
 }
 
-/// The last month to show, slightly after the hosts are full. `None` if no month is proved to fit.
-fn last_month_shown(growth: &Growth) -> Option<u32> {
-    let last = growth.months.below.as_ref()?.number;
-    Some(match &growth.months.above {
-        Some(first_full) => {
-            // Show a sixth more months, and at least one, but stop at the end of the forecast
-            // (`most`). The first full month is always shown.
-            (first_full.number + first_full.number / 6 + 1).min(growth.most.max(first_full.number))
-        }
-        None => last,
-    })
-}
-
-/// Builds the chart without a title. `with_extra_host` is the forecast with one more host, drawn as
-/// a line.
-///
-/// Returns `None` if no month is proved to fit.
+/// Builds the chart without a title. Returns `None` if no month is Safe or Tight.
 pub(crate) fn runway(
     growth: &Growth,
-    with_extra_host: Option<&Growth>,
     tooltip: impl Fn(u32, MonthCapacity) -> String,
 ) -> Option<Drawing> {
+    let (last_safe, _) = growth.last_safe_month()?;
+    // Show a sixth more months than the growth can take, and at least one, within the forecast.
     let last_month =
-        last_month_shown(growth)?.max(with_extra_host.and_then(last_month_shown).unwrap_or(0));
-    let extra_host_point = |month: u32| match MonthCapacity::for_month(with_extra_host?, month) {
-        MonthCapacity::Left(vms) => Some((month, vms)),
-        MonthCapacity::Undecided | MonthCapacity::Beyond(_) => None,
-    };
-    let extra_host_points: Vec<(u32, u64)> =
-        (0..=last_month).filter_map(extra_host_point).collect();
+        growth.end().map_or(last_safe, |end| (end + end / 6 + 1).min(growth.most.max(end)));
     let months: Vec<(u32, MonthCapacity)> =
         (0..=last_month).map(|month| (month, MonthCapacity::for_month(growth, month))).collect();
     let max_over_months =
         |value: fn(MonthCapacity) -> u64| months.iter().map(|(_, capacity)| value(*capacity)).max();
     let max_headroom =
         max_over_months(|capacity| if let MonthCapacity::Left(vms) = capacity { vms } else { 0 })?;
-    // The line for the extra host only falls, so its first point is its highest.
-    let max_headroom =
-        max_headroom.max(extra_host_points.first().map_or(0, |(_, vms)| *vms)).max(1);
+    let max_headroom = max_headroom.max(1);
     let max_excess =
         max_over_months(
             |capacity| {
@@ -129,18 +104,10 @@ pub(crate) fn runway(
     }
     let line = vec![(0.0, limit_y), (AXIS_LENGTH, limit_y)];
     area.draw(Tone::Limit, Shape::Lines(vec![line]));
-    if extra_host_points.len() > 1 {
-        let center_x = |month: u32| month_width * (f64::from(month) + 0.5);
-        let points = extra_host_points
-            .iter()
-            .map(|(month, vms)| (center_x(*month), plot::y_pixels(to_y(*vms as f64))));
-        area.draw(Tone::Own, Shape::Lines(vec![points.collect()]));
-    }
     let legend_entries = [
         (Tone::Good, "additional VMs that fit"),
         (Tone::Open, "undecided"),
         (Tone::Bad, "over capacity"),
-        (Tone::Own, "with one more host"),
     ];
     let is_used = |(tone, _): &(Tone, &str)| area.marks.iter().any(|mark| mark.tone == *tone);
     Some(Drawing {
@@ -171,7 +138,7 @@ mod tests {
 
     /// The (tone, top, bottom) of each bar, in pixels.
     fn bars(growth: &Growth) -> Vec<(Tone, f64, f64)> {
-        let drawing = runway(growth, None, |month, _| month.to_string()).unwrap();
+        let drawing = runway(growth, |month, _| month.to_string()).unwrap();
         let bar = |mark: &Mark| match mark.shape {
             Shape::Area { y, height, .. } => Some((mark.tone, y, y + height)),
             _ => None,
@@ -183,8 +150,8 @@ mod tests {
     fn bars_shrink_to_the_limit_and_then_extend_below_it() {
         let growth = forecast(3, 4);
         let bars = bars(&growth);
-        let last = growth.months.below.as_ref().unwrap().number as usize;
-        let first_full = growth.months.above.as_ref().unwrap().number as usize;
+        let last = growth.last_safe_month().unwrap().0 as usize;
+        let first_full = growth.end().unwrap() as usize;
         let limit_y = bars[0].2;
         for (month, (tone, top, bottom)) in bars.iter().enumerate() {
             let (expected, edge) = match month {
@@ -203,22 +170,6 @@ mod tests {
 
     #[test]
     fn hosts_that_do_not_suffice_now_have_no_runway() {
-        assert_eq!(runway(&forecast(2, 40), None, |_, _| String::new()), None);
-    }
-
-    #[test]
-    fn one_more_host_is_a_line_above_the_bars() {
-        let (current, with_extra_host) = (forecast(3, 4), forecast(4, 4));
-        let drawing =
-            runway(&current, Some(&with_extra_host), |month, _| month.to_string()).unwrap();
-        let marks = &drawing.rows[0].marks;
-        let line = marks.iter().find(|mark| mark.tone == Tone::Own).unwrap();
-        let Shape::Lines(lines) = &line.shape else { panic!("{line:?}") };
-        // The line falls from month 0 to the last month that fits with the extra host.
-        let last = with_extra_host.months.below.as_ref().unwrap().number as usize;
-        assert_eq!(lines[0].len(), last + 1);
-        assert!(last > current.months.below.as_ref().unwrap().number as usize);
-        let tops = lines[0].windows(2);
-        assert!(tops.into_iter().all(|pair| pair[0].1 <= pair[1].1), "{lines:?}");
+        assert_eq!(runway(&forecast(2, 40), |_, _| String::new()), None);
     }
 }

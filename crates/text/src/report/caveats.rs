@@ -1,8 +1,5 @@
 //! Caveats that quorum and storage add to a capacity result.
 //!
-//! Every capacity result goes through [`with_caveat`], so that none claims to tolerate a failure
-//! that stops the cluster.
-//!
 //! In [`ClusterHealth`], `votes` is the state of quorum and `data` that of storage.
 //! [`Health::IfElsewhere`] means that it survives only if the witness or storage is outside the
 //! failed location, which the plan does not specify.
@@ -80,20 +77,6 @@ pub(super) fn location_caveat(
     format!("That applies only if {}.", location_requirement(quorum_and_storage, health, failures))
 }
 
-/// The caveat for a capacity result if quorum or storage does not tolerate the failures.
-pub(super) fn caveat(cluster: &Cluster, failures: u32) -> Option<String> {
-    let quorum_and_storage = QuorumAndStorage::from_cluster(cluster);
-    let health = quorum_and_storage.after(failures);
-    health.cause()?;
-    Some(match health.overall() {
-        Health::IfElsewhere => location_caveat(&quorum_and_storage, health, failures),
-        _ => format!(
-            "That covers capacity only, because {}.",
-            tolerance_clause(&quorum_and_storage, health)
-        ),
-    })
-}
-
 /// The limit of quorum or storage as a clause, if it is below `failures`: "quorum tolerates 1 failure".
 pub(super) fn limit_clause(quorum_and_storage: &QuorumAndStorage, failures: u32) -> Option<String> {
     let health = quorum_and_storage.after(failures);
@@ -128,12 +111,4 @@ fn tolerance_clause(quorum_and_storage: &QuorumAndStorage, health: ClusterHealth
     let storage_model = quorum_and_storage.data.as_ref().filter(|_| health.data == overall);
     let clauses = quorum_clause.into_iter().chain(storage_model.map(storage::tolerance_clause));
     clauses.collect::<Vec<String>>().join(" and ")
-}
-
-/// Appends the caveat to a sentence.
-pub(super) fn with_caveat(sentence: String, cluster: &Cluster, failures: u32) -> String {
-    match caveat(cluster, failures) {
-        Some(caveat) => format!("{sentence} {caveat}"),
-        None => sentence,
-    }
 }

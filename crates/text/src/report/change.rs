@@ -8,7 +8,6 @@
 
 use std::collections::BTreeMap;
 
-use headroom_analysis::advice::moves::Advice;
 use headroom_analysis::advice::recommendation::Route;
 use headroom_analysis::advice::transition::Transition;
 use headroom_analysis::capacity::memory_sizes::nominal;
@@ -175,7 +174,7 @@ pub fn restart_hosts_table(current: &Plan, proposed: &Plan) -> Table {
 /// The moves of a route, in order. Returns `None` unless every VM can reach its target host.
 pub fn ordered_moves(Route { assessment, moves, .. }: Route) -> Option<Vec<MoveRow>> {
     let is_complete = moves.stuck.is_empty();
-    is_complete.then(|| describe_moves(&assessment.cluster, &Advice::Moves(moves)).rows)
+    is_complete.then(|| describe_moves(&assessment.cluster, &moves).rows)
 }
 
 /// Every host by name, with its group.

@@ -67,7 +67,7 @@ pub fn compare(analyses: [(&str, Analysis); 2]) -> TextSection {
         // If the second plan needs moves to be safe, list them.
         blocks: tables
             .map(Block::Table)
-            .chain(moves[1].as_ref().and_then(MovesText::table))
+            .chain(moves[1].as_ref().and_then(|(_, text)| text.table()))
             .collect(),
     }
 }
@@ -81,7 +81,7 @@ struct Side<'a> {
 
 impl Side<'_> {
     /// The moves that make the plan safe, or `None` if it could not be assessed.
-    fn moves(&self) -> Option<MovesText> {
+    fn moves(&self) -> Option<(String, MovesText)> {
         moves_with_status(self.analysis)
     }
 
@@ -146,7 +146,7 @@ impl Value {
 }
 
 /// Tabulates both verdicts, and every other result that differs.
-fn results_table(sides: &[Side; 2], moves: &[Option<MovesText>; 2]) -> Table {
+fn results_table(sides: &[Side; 2], moves: &[Option<(String, MovesText)>; 2]) -> Table {
     type Extract = fn(&Side) -> Value;
     const VERDICT: &str = "Verdict";
     let rows: [(&str, Extract); 14] = [
@@ -184,8 +184,9 @@ fn results_table(sides: &[Side; 2], moves: &[Option<MovesText>; 2]) -> Table {
         }),
         ("vCPUs", |side| Value::Count(sum_over_vms(side.plan, |vm| vm.vcpus.into()))),
     ];
-    let moves_headline =
-        |text: &Option<MovesText>| text.as_ref().map_or("–", |text| &text.headline).to_owned();
+    let moves_headline = |text: &Option<(String, MovesText)>| {
+        text.as_ref().map_or("–", |(headline, _)| headline).to_owned()
+    };
     let [before, after] = moves.each_ref().map(moves_headline);
     let moves_row = (before != after)
         .then(|| ["Moves".to_owned(), before, after, String::new()].map(Cell::from).to_vec());

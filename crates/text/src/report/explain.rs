@@ -5,26 +5,25 @@
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::outage;
-use headroom_assess::assess::CapacityOnly;
 use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::base::explain::{DEFAULT, Explanation, Input};
 use headroom_model::model::Plan;
 use headroom_model::settings::EffectivePolicy;
-use headroom_model::units::{Memory, count};
+use headroom_model::units::Memory;
 use headroom_solver::cluster::sizing::explain_host_memory;
 use headroom_solver::cluster::{Cluster, Dimension};
 use headroom_solver::survival::FailingSet;
 
 use super::FailureModel;
-use super::headroom::{headroom, probe, vm_size};
-use super::levels::capacity_share;
+use super::headroom::{probe, vm_size};
+use super::headroom_answer;
 use super::words::{amount, exact_memory, hosts, unit_name};
 
 /// The derivations for a key: `capacity`, `headroom`, `room` (host capacity), or `vm` with a group index.
 pub fn for_key(analysis: &Analysis, key: &str) -> Vec<Explanation> {
     let (plan, policy) = (analysis.plan(), analysis.policy());
     match (key, analysis.overview()) {
-        ("capacity", Some(overview)) => explain_capacity(overview.capacity_levels(), policy),
+        ("capacity", Some(overview)) => explain_capacity(overview),
         ("headroom", Some(overview)) => vec![more_vms(overview)],
         ("room", _) => {
             let explain_host = |host| explain_host_memory(plan, policy, host);
@@ -37,11 +36,12 @@ pub fn for_key(analysis: &Analysis, key: &str) -> Vec<Explanation> {
     }
 }
 
-fn explain_capacity(by_capacity: CapacityOnly, policy: &EffectivePolicy) -> Vec<Explanation> {
-    let mut explanations = vec![failover_capacity(by_capacity, policy)];
-    let worst = by_capacity.levels.iter().find_map(|level| level.worst.as_ref());
+fn explain_capacity(overview: Overview) -> Vec<Explanation> {
+    let levels = overview.capacity_levels().levels;
+    let mut explanations = vec![failover_capacity(overview)];
+    let worst = levels.iter().find_map(|level| level.worst.as_ref());
     let worst = worst.filter(|worst| !worst.hosts.is_empty());
-    explanations.extend(worst.map(|worst| restart_shortage(by_capacity.assessment, worst)));
+    explanations.extend(worst.map(|worst| restart_shortage(overview.assessment(), worst)));
     explanations
 }
 
@@ -62,19 +62,16 @@ fn explain_downtimes(
 }
 
 /// Derives the number of failures that the cluster tolerates.
-pub fn failover_capacity(by_capacity: CapacityOnly, policy: &EffectivePolicy) -> Explanation {
-    let assessment = by_capacity.assessment;
+pub fn failover_capacity(overview: Overview) -> Explanation {
+    let (assessment, policy) = (overview.assessment(), overview.analysis().policy());
+    let model = FailureModel::from_cluster(&assessment.cluster);
     let mut inputs = vec![
         Input::new(
             "hosts in service",
             assessment.cluster.hosts_in_service().count(),
             "specified in the plan",
         ),
-        Input::new(
-            "failure model",
-            FailureModel::from_cluster(&assessment.cluster).label(),
-            policy.failure_order.origin,
-        ),
+        Input::new("failure model", model.label(), policy.failure_order.origin),
         Input::new("VMs", assessment.cluster.vms.len(), "specified in the plan"),
         Input::new(
             "placement",
@@ -100,28 +97,17 @@ pub fn failover_capacity(by_capacity: CapacityOnly, policy: &EffectivePolicy) ->
         policy.witness.origin,
     ));
     inputs.extend(capacity_inputs(&assessment.cluster, policy));
-    inputs.extend(by_capacity.levels.iter().map(|level| {
-        Input::new(
-            &format!("k = {}", level.failures),
-            format!(
-                "{} with enough capacity, {} tested",
-                capacity_share(level),
-                count(level.tested)
-            ),
-            "simulated restarts for each failure",
-        )
+    inputs.extend(overview.tolerance().rows().iter().map(|row| {
+        let failures = format!("status with {}", model.events(row.to));
+        Input::new(&failures, &row.summary.label, "all checks, with that number as the target")
     }));
     Explanation {
-        title: "Failover by capacity, quorum and storage".to_owned(),
-        result: match by_capacity.tolerated() {
-            Some(tolerated) => {
-                FailureModel::from_cluster(&assessment.cluster).counted(tolerated.into())
-            }
-            None => "none, because a VM has no host".to_owned(),
+        title: "Tolerated failures".to_owned(),
+        result: match overview.with_exact_count().failures().count() {
+            Some(tolerated) => model.counted(tolerated.into()),
+            None => "none".to_owned(),
         },
-        formula: "the largest k such that every protected VM fits on the remaining hosts after \
-                  any k failures"
-            .to_owned(),
+        formula: "the largest number of failures with which every check passes".to_owned(),
         inputs,
         source: "A restart plan for each failure proves success. A certificate or an exhaustive \
                  search proves failure."
@@ -129,12 +115,10 @@ pub fn failover_capacity(by_capacity: CapacityOnly, policy: &EffectivePolicy) ->
     }
 }
 
-/// Derives the best-case headroom.
+/// Derives the headroom.
 pub fn more_vms(overview: Overview) -> Explanation {
     let (plan, policy) = (overview.plan(), overview.analysis().policy());
-    let (assessment, best_case) = (overview.assessment(), overview.best_case());
-    let probe = probe(plan, policy);
-    let text = headroom(assessment, best_case, probe);
+    let (assessment, probe) = (overview.assessment(), probe(plan, policy));
     let kind = assessment.cluster.kind(assessment.cluster.probe);
     let mut inputs = vec![
         Input::new(
@@ -153,24 +137,22 @@ pub fn more_vms(overview: Overview) -> Explanation {
             policy.vm_overhead.origin,
         ),
         policy.tolerate.input("failures to tolerate"),
-        Input::new("lower bound", count(best_case.headroom.at_least.into()), "placement search"),
-        Input::new(
-            "upper bound",
-            count(best_case.headroom.at_most.into()),
-            "counting and capacity bounds",
-        ),
     ];
     inputs.extend(capacity_inputs(&assessment.cluster, policy));
+    inputs.push(Input::new(
+        "spare memory after the failures",
+        exact_memory(overview.memory().spare()),
+        "capacity of the remaining hosts − demand of the VMs",
+    ));
     Explanation {
-        title: "Best-case headroom".to_owned(),
-        result: text.sentence,
-        formula: "the largest n such that some placement of all VMs plus n more survives the \
-                  failures to tolerate"
-            .to_owned(),
+        title: "Headroom".to_owned(),
+        result: headroom_answer(overview.analysis()).text(),
+        formula:
+            "the most VMs that can be added one at a time, each to the host with the most free \
+                  memory, while every check passes"
+                .to_owned(),
         inputs,
-        source: "A placement proves the lower bound. A certificate that no placement exists \
-                 proves the upper bound."
-            .to_owned(),
+        source: "The cluster is assessed with the new VMs. No existing VM moves.".to_owned(),
     }
 }
 

@@ -1,33 +1,26 @@
 //! Text for the headroom: how many more VMs fit, and what limits them.
 
 use headroom_analysis::advice::headroom::VerifiedHeadroom;
-use headroom_assess::assess::checks::SummaryStatus;
-use headroom_assess::assess::{Assessment, Basis, BestCase};
-use headroom_model::base::words::{counted, verb, vms};
+use headroom_model::base::words::{counted, vms};
 use headroom_model::model::{CheckKind, FailureUnit, Plan, ProbeVm};
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::units::count;
 use headroom_solver::cluster::{Cluster, Dimension, PlatformLimit, probe_vm};
-use headroom_solver::placement::{Answer, Headroom};
-use headroom_solver::survival::Health;
 use serde::{Deserialize, Serialize};
 
 use super::FailureModel;
-use super::caveats::{health_at_target, with_caveat};
 use super::failure_model::noun;
 use super::headroom_limit::limit_sentence;
-use super::reason::{refutation, refutation_reason as certificate};
 
 /// How many more VMs fit, in sentences.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HeadroomText {
-    /// The number or interval, such as `41` or `438–440`. It is `–` if quorum or storage misses the target, and `?` if
-    /// undecided.
+    /// The number, or `–` unless the cluster is Safe or Tight.
     pub number: String,
     /// Whether the number is exact.
     pub exact: bool,
-    /// The result as a sentence, such as "41 more VMs of 8 GiB and 2 vCPUs fit while tolerating 1
-    /// host failure."
+    /// The result as a sentence, such as "You can add 41 VMs of 8 GiB and still survive one host
+    /// failure."
     pub sentence: String,
     /// Why one more VM does not fit, or what is undecided.
     pub limit: Option<String>,
@@ -139,138 +132,6 @@ pub fn keeping_target(verified: &VerifiedHeadroom) -> String {
     }
 }
 
-/// The best case: how many more VMs of this size fit, with a caveat if quorum or storage misses the target.
-pub fn headroom(assessment: &Assessment, best_case: &BestCase, probe: ProbeVm) -> HeadroomText {
-    let text = capacity_headroom(assessment, best_case, probe);
-    if let Answer::Impossible(_) = best_case.planned {
-        return text;
-    }
-    HeadroomText {
-        // A bare number would mislead if quorum or storage misses the target.
-        number: match health_at_target(assessment) {
-            Health::Kept => text.number,
-            Health::IfElsewhere => "?".to_owned(),
-            Health::Lost => "–".to_owned(),
-        },
-        sentence: if best_case.headroom.base_fits && best_case.headroom.at_most > 0 {
-            with_caveat(text.sentence, &assessment.cluster, assessment.cluster.failures)
-        } else {
-            text.sentence
-        },
-        ..text
-    }
-}
-
-/// The headroom by capacity alone, without the caveat for quorum and storage.
-fn capacity_headroom(
-    assessment: &Assessment,
-    best_case: &BestCase,
-    probe: ProbeVm,
-) -> HeadroomText {
-    let headroom = &best_case.headroom;
-    let tolerate = assessment.cluster.failures;
-    let cluster = &assessment.cluster;
-    let gpus = cluster.kind(cluster.probe).running.demand[Dimension::GpuParts] as u32;
-    let size = vm_size(probe)
-        + &gpu_suffix(cluster.dimensions.contains(&Dimension::GpuParts).then_some(gpus));
-    let condition = tolerance_condition(FailureModel::from_cluster(&assessment.cluster), tolerate);
-    if let Answer::Impossible(proof) = &best_case.planned {
-        return HeadroomText {
-            number: "0".to_owned(),
-            exact: true,
-            sentence: format!("The existing VMs do not fit {condition}."),
-            limit: Some(refutation(&assessment.cluster, proof, tolerate)),
-        };
-    }
-    let limit_reason = headroom.limit.as_ref().map(|limit| certificate(&assessment.cluster, limit));
-    let no_space = "There is not enough storage for more disks.".to_owned();
-    let limit_reason = limit_reason.or(headroom.is_by_disks.then_some(no_space));
-    let by_platform = headroom.platform_limit;
-    let limit_reason =
-        limit_reason.or(by_platform.map(|limit| platform_limit(&assessment.cluster, limit)));
-    if !headroom.base_fits {
-        let max_vms = counted(headroom.at_most.into(), "VM", "VMs");
-        return HeadroomText {
-            number: "?".to_owned(),
-            exact: false,
-            sentence: format!(
-                "The search could not decide whether the existing VMs fit {condition}."
-            ),
-            limit: Some(format!("At most {max_vms} of {size} could be added.")),
-        };
-    }
-    // The number assumes that any VM may move. Fewer may fit in the current placement.
-    let condition = if assessment.basis != Basis::Planned && headroom.at_most > 0 {
-        format!("{condition}, if VMs are rebalanced")
-    } else {
-        condition
-    };
-    match headroom.at_most - headroom.at_least {
-        0 => exact_text(headroom.at_least, &size, &condition, limit_reason),
-        _ => range_text(headroom, &size, &condition, limit_reason),
-    }
-}
-
-/// The text for an exact number.
-fn exact_text(
-    number: u32,
-    size: &str,
-    condition: &str,
-    limit_reason: Option<String>,
-) -> HeadroomText {
-    let (sentence, one_more) = match number {
-        0 => (
-            format!("No more VMs of {size} fit {condition}."),
-            "One more VM would not fit.".to_owned(),
-        ),
-        number => (
-            format!(
-                "{} of {size} {} {condition}.",
-                counted(number.into(), "more VM", "more VMs"),
-                verb(number.into(), "fit"),
-            ),
-            format!("{} more VMs would not fit.", count(u64::from(number) + 1)),
-        ),
-    };
-    HeadroomText {
-        number: count(number.into()),
-        exact: true,
-        sentence,
-        limit: limit_reason.map(|reason| format!("{one_more} {reason}")),
-    }
-}
-
-/// The text for an interval with undecided numbers.
-fn range_text(
-    headroom: &Headroom,
-    size: &str,
-    condition: &str,
-    limit_reason: Option<String>,
-) -> HeadroomText {
-    let low = count(headroom.at_least.into());
-    let high = count(headroom.at_most.into());
-    let first_infeasible = count(u64::from(headroom.at_most) + 1);
-    let first_undecided = count(u64::from(headroom.at_least) + 1);
-    let undecided = match headroom.at_most - headroom.at_least {
-        1 => high.clone(),
-        2 => format!("{first_undecided} or {high}"),
-        _ => format!("{first_undecided} to {high}"),
-    };
-    let bounds = format!(
-        "A placement was found for {low} more, and {first_infeasible} more cannot fit. The \
-         search could not decide {undecided}."
-    );
-    HeadroomText {
-        number: format!("{low}–{high}"),
-        exact: false,
-        sentence: format!("Between {low} and {high} more VMs of {size} fit {condition}."),
-        limit: Some(match limit_reason {
-            Some(reason) => format!("{bounds} {reason}"),
-            None => bounds,
-        }),
-    }
-}
-
 /// States how full the headroom leaves the cluster, and what one more VM would cause.
 pub fn headroom_evidence(verified: &VerifiedHeadroom) -> Vec<String> {
     let when = if verified.vms > 0 { "Memory is then" } else { "Memory is" };
@@ -286,18 +147,4 @@ pub fn headroom_evidence(verified: &VerifiedHeadroom) -> Vec<String> {
         (!verified.checks_disk_space).then(|| "Disk space was not checked.".to_owned()),
     ];
     sentences.into_iter().flatten().collect()
-}
-
-/// The best case, if it differs from the verified headroom.
-pub fn best_case_sentence(
-    assessment: &Assessment,
-    best_case: &BestCase,
-    probe: ProbeVm,
-    verified: Option<&VerifiedHeadroom>,
-) -> Option<String> {
-    let differs = verified.is_none_or(|verified| verified.vms < best_case.headroom.at_least)
-        && assessment.uncounted_summary().status != SummaryStatus::NotApplicable;
-    differs.then(|| {
-        format!("Best case, by capacity alone: {}", headroom(assessment, best_case, probe).sentence)
-    })
 }

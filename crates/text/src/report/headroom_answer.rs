@@ -1,7 +1,6 @@
 //! The complete answer to how many VMs can be added: the number, its limit and the ways to raise it.
 
 use headroom_analysis::advice::fixes::Action;
-use headroom_analysis::advice::moves::Advice;
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::checks::SummaryStatus;
@@ -10,22 +9,24 @@ use headroom_model::units::count;
 
 use super::advice::FixText;
 use super::blocks::{Block, TextSection};
-use super::headroom::{HeadroomText, headroom, probe, verified_headroom};
+use super::headroom::{HeadroomText, verified_headroom};
 use super::moves::moves;
 use super::words::host_counts;
 
 /// Describes the headroom and its limit.
 pub fn headroom_answer(analysis: &Analysis) -> HeadroomText {
-    if let Some(overview) = analysis.overview()
-        && overview.status() == SummaryStatus::NotApplicable
-    {
-        let size = probe(analysis.plan(), analysis.policy());
-        return HeadroomText {
-            limit: None,
-            ..headroom(overview.assessment(), overview.best_case(), size)
+    let overview = analysis.overview();
+    let mut text = verified_headroom(overview.and_then(Overview::headroom));
+    if let Some(overview) = overview.filter(|all| all.status() == SummaryStatus::NotApplicable) {
+        let sentence = if overview.assessment().cluster.vms.is_empty() {
+            "Enter the present VMs to see how many more you can add."
+        } else {
+            "A standalone host cannot survive a failure, so it has no headroom. A what-if shows \
+             whether more VMs fit on it."
         };
+        sentence.clone_into(&mut text.sentence);
     }
-    verified_headroom(analysis.overview().and_then(Overview::headroom))
+    text
 }
 
 /// The headroom, followed by the ways to raise it.
@@ -94,5 +95,5 @@ pub fn ways_to_raise_headroom(analysis: &Analysis) -> Vec<Block> {
 
 fn move_table(action: &Action) -> Option<Block> {
     let moved = action.placements().next()?;
-    moves(&moved.cluster, &Advice::Moves(moved.moves.clone()?)).table()
+    moves(&moved.cluster, moved.moves.as_ref()?).table()
 }

@@ -7,13 +7,14 @@
 //! |---|---|
 //! | [`brief`] | The answers in a few lines, now and after the free fix |
 //! | [`verdict`](fn@verdict) | The status, its evidence and secondary results |
-//! | [`levels`] | The result for each number of failures |
+//! | [`tolerance`] | The status for each number of failures |
+//! | [`levels`] | The worst scenario of a number of failures |
 //! | [`pairs`] | The result for each pair of hosts |
 //! | [`FailureModel`] | The failure model |
 //! | [`quorum`], [`storage`] | The failures that quorum and storage tolerate |
 //! | [`reason`](fn@reason), [`point_table`] | Proofs that the VMs do not fit |
 //! | [`failure`], [`restarts`], [`predicted`] | What happens to the VMs of failed hosts |
-//! | [`headroom`](fn@headroom) | How many more VMs fit |
+//! | [`headroom_answer`](fn@headroom_answer) | How many more VMs fit |
 //! | [`placement`], [`moves`] | The proposed placement, and the moves to a safe one |
 //! | [`hosts`] | Host load and host reserves |
 //! | [`migration`], [`operations`], [`services`] | Migration times, maintenance and downtime |
@@ -75,8 +76,7 @@ pub mod words;
 
 pub use failure_model::FailureModel;
 pub use headroom::{
-    HeadroomText, best_case_sentence, headroom, headroom_evidence, keeping_target, probe,
-    survived_failures, verified_headroom,
+    HeadroomText, headroom_evidence, keeping_target, probe, survived_failures, verified_headroom,
 };
 pub use headroom_answer::{headroom_advice, headroom_answer, ways_to_raise_headroom};
 pub use headroom_model::presentation::{blocks, input};

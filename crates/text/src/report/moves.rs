@@ -1,38 +1,25 @@
-//! Describes the moves that make a cluster safe.
+//! Describes a list of moves.
 //!
 //! A solution has ordered `steps`, and `stuck` moves for which no order was found. `at_least` is
-//! the proved lower bound on the number of moves. If `refuted` is set, no placement meets the
-//! failure target, and the moves only make every VM fit on a permitted host.
-//!
-//! A *unit* is a VM, or several that move together. `cluster.apart` lists the affinity groups that
-//! are currently split across hosts.
+//! the proved lower bound on the number of moves. A *unit* is a VM, or several that move together.
 
 use std::time::Duration;
 
-use headroom_analysis::advice::moves::{Advice, Move, MoveMethod, Moves, Proof};
+use headroom_analysis::advice::moves::{Move, MoveMethod, Moves, Proof};
 use headroom_analysis::advice::reversal::failing_back;
-use headroom_model::base::Status;
 use headroom_model::base::words::{are, counted, list, verb, vms};
 use headroom_model::units::count;
 use headroom_solver::cluster::{Cluster, UnitIndex};
-use headroom_solver::survival::{Health, QuorumAndStorage};
 
-use super::FailureModel;
 use super::blocks::{Block, Table};
-use super::caveats::with_caveat;
 use super::migration::impact::{GPU_DOWNTIME_LABEL, GPU_DOWNTIME_SENTENCE};
 use super::migration::rounded;
 use super::placement::reduced_spread_note;
-use super::reason::refutation;
 use crate::report::words::{unit_name, unit_verb};
 
 /// The recommended moves, as sentences and table rows.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct MovesText {
-    /// Whether the cluster is safe, either already or after these moves.
-    pub status: Status,
-    /// How many moves make the cluster safe, and whether fewer might.
-    pub headline: String,
     /// The proof that fewer moves are not enough.
     pub why: Option<String>,
     /// How long the moves take.
@@ -75,137 +62,15 @@ impl MovesText {
     }
 }
 
-/// Describes the moves that make the cluster safe. The status and headline also account for quorum
-/// and storage, which moves cannot fix.
-pub fn moves(cluster: &Cluster, advice: &Advice) -> MovesText {
-    let text = capacity_text(cluster, advice);
-    let claims_safety = match advice {
-        Advice::Safe => true,
-        Advice::Moves(solution) => solution.refuted.is_none(),
-        Advice::NotKnown { .. } | Advice::Impossible(_) | Advice::NotFound { .. } => false,
-    };
-    // If no placement survives, the location of a witness is irrelevant.
-    if !claims_safety {
-        return text;
+/// Describes these moves. It does not state the status that they lead to.
+pub fn moves(cluster: &Cluster, solution: &Moves) -> MovesText {
+    MovesText {
+        why: lower_bound_reason(cluster, solution.at_least, solution.proof)
+            .filter(|_| solution.steps.len() > 1),
+        times: duration_sentence(solution),
+        notes: notes(cluster, solution),
+        rows: rows(cluster, solution),
     }
-    let headline = with_caveat(text.headline, cluster, cluster.failures);
-    let status = match (
-        text.status,
-        QuorumAndStorage::from_cluster(cluster).after(cluster.failures).overall(),
-    ) {
-        (Status::Ok | Status::Tight, Health::Lost) => Status::Broken,
-        (Status::Ok | Status::Tight, Health::IfElsewhere) => Status::Unknown,
-        (status, _) => status,
-    };
-    MovesText { status, headline, ..text }
-}
-
-/// Describes the advice in terms of capacity and placement rules, ignoring quorum and storage.
-fn capacity_text(cluster: &Cluster, advice: &Advice) -> MovesText {
-    let refuted = match advice {
-        Advice::Moves(solution) => solution.refuted.as_ref(),
-        _ => None,
-    };
-    // A clause that follows "because" or "After 2 moves,".
-    let goal = match cluster.failures {
-        failures if failures == 0 || refuted.is_some() => {
-            "every VM fits on a permitted host".to_owned()
-        }
-        failures => format!(
-            "{}all VMs fit after the failure of any {}",
-            if fixes_rule_violations(cluster, advice) { "all rules are met and " } else { "" },
-            FailureModel::from_cluster(cluster).failures(failures)
-        ),
-    };
-    let headline_only = |status: Status, headline: String| MovesText {
-        status,
-        headline,
-        why: None,
-        times: None,
-        notes: Vec::new(),
-        rows: Vec::new(),
-    };
-    match advice {
-        Advice::NotKnown { units } => headline_only(
-            Status::Unknown,
-            format!(
-                "Moves cannot be planned, because the plan specifies no current host for {} of its {}.",
-                count((*units).into()),
-                vms(cluster.units.len() as u64),
-            ),
-        ),
-        Advice::Safe if !cluster.apart.is_empty() => headline_only(
-            Status::Tight,
-            format!("No moves are needed, because {goal}. An affinity rule remains violated."),
-        ),
-        Advice::Safe => headline_only(Status::Ok, format!("No moves are needed, because {goal}.")),
-        Advice::Impossible(proof) => headline_only(
-            Status::Broken,
-            format!("Moving VMs does not help. {}", refutation(cluster, proof, cluster.failures)),
-        ),
-        Advice::NotFound { at_least, proof } => MovesText {
-            why: lower_bound_reason(cluster, *at_least, *proof),
-            ..headline_only(
-                Status::Unknown,
-                format!("The search found no moves after which {goal}, but did not rule them out."),
-            )
-        },
-        Advice::Moves(solution) => MovesText {
-            why: (solution.steps.len() > 1)
-                .then(|| lower_bound_reason(cluster, solution.at_least, solution.proof))
-                .flatten(),
-            times: duration_sentence(solution),
-            notes: notes(cluster, solution),
-            rows: rows(cluster, solution),
-            ..match refuted {
-                None => headline_only(status(solution), headline(solution, &goal)),
-                Some(proof) => headline_only(
-                    Status::Broken,
-                    format!(
-                        "{} {}",
-                        headline(solution, &goal),
-                        refutation(cluster, proof, cluster.failures)
-                    ),
-                ),
-            }
-        },
-    }
-}
-
-/// Whether the moves fix violated rules. The cluster may already have enough capacity.
-fn fixes_rule_violations(cluster: &Cluster, advice: &Advice) -> bool {
-    let Advice::Moves(solution) = advice else {
-        return false;
-    };
-    let final_placement = solution.leads_to(cluster);
-    let mut split_groups = cluster.apart.iter();
-    (cluster.breaks_rules() || cluster.violates_anti_affinity())
-        && split_groups.all(|group| group.is_joined_in(&final_placement))
-}
-
-/// `Unknown` if no feasible order was found for some of the moves.
-fn status(solution: &Moves) -> Status {
-    if solution.stuck.is_empty() { Status::Ok } else { Status::Unknown }
-}
-
-/// States how many moves achieve `goal`, and whether that is the proved minimum.
-fn headline(solution: &Moves, goal: &str) -> String {
-    let move_count = (solution.steps.len() + solution.stuck.len()) as u64;
-    let moves_phrase = counted(move_count, "move", "moves");
-    if !solution.stuck.is_empty() {
-        return format!(
-            "After {moves_phrase}, {goal}. However, no feasible order was found for {} of the moves.",
-            count(solution.stuck.len() as u64)
-        );
-    }
-    let minimality = match solution.at_least {
-        0 => " The search could not decide whether any move is needed.".to_owned(),
-        1 if solution.are_fewest() => String::new(),
-        _ if solution.are_fewest() => " This is the minimum.".to_owned(),
-        1 => " At least 1 move is needed.".to_owned(),
-        min_moves => format!(" At least {} moves are needed.", count(min_moves.into())),
-    };
-    format!("After {moves_phrase}, {goal}.{minimality}")
 }
 
 /// Explains why fewer than `at_least` moves are not enough. `None` if there is no proof.

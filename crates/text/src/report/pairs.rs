@@ -9,7 +9,7 @@ use headroom_solver::cluster::Cluster;
 use headroom_solver::survival::Cause;
 
 use super::failure::{effect, tone};
-use super::levels::{before_any_failure, sentence};
+use super::levels::already_failing;
 use super::words::vms_of;
 use crate::chart::AXIS_LENGTH;
 use crate::chart::drawing::{Drawing, Row, Tone, legend};
@@ -41,8 +41,8 @@ impl Matrix {
     pub fn new(overview: Overview) -> Matrix {
         let (assessment, by_capacity) = (overview.assessment(), overview.capacity_levels());
         let mut levels = by_capacity.levels.iter().filter(|level| level.failures > 0);
-        if let Some(level) = levels.find(|level| before_any_failure(level).is_some()) {
-            return Matrix { already: Some(sentence(by_capacity, level)), ..Matrix::default() };
+        if let Some(problem) = levels.find_map(|level| already_failing(assessment, level)) {
+            return Matrix { already: Some(problem), ..Matrix::default() };
         }
         if assessment.failures().ha_blocker().is_some() {
             return Matrix {

@@ -1,8 +1,8 @@
 //! Sentences and tables for the predicted behavior of the platform's scheduler.
 
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::{describe_effect, describe_shortfall};
-use headroom_assess::assess::{Assessment, RestartHeadroom, RestartLimit};
-use headroom_assess::scheduler::{Prediction, PredictionKind, RestartState};
+use headroom_assess::scheduler::{Prediction, PredictionKind};
 use headroom_model::base::Status;
 use headroom_model::base::words::{counted, list, verb};
 use headroom_model::settings::choices::Choice;
@@ -105,27 +105,4 @@ fn rows<'a>(
     restarts
         .chain(displaced.map(move |entry| row(entry, "moves to ", "is stopped")))
         .chain(rebooted)
-}
-
-/// States how many more VMs fit while the restart and CPU checks still pass. `None` if no VM fits
-/// anyway, or if these checks do not reduce the headroom.
-pub fn headroom(assessment: &Assessment, headroom: RestartHeadroom) -> Option<String> {
-    let limit = headroom.limit?;
-    if assessment.restart.state != RestartState::Pass {
-        return Some(
-            "That covers capacity only. The restart check does not pass even with \
-             the existing VMs."
-                .to_owned(),
-        );
-    }
-    let vm_count = u64::from(headroom.vms);
-    let vms = match vm_count {
-        0 => "No more VMs fit".to_owned(),
-        _ => format!("{} {}", counted(vm_count, "more VM", "more VMs"), verb(vm_count, "fit")),
-    };
-    Some(match limit {
-        RestartLimit::CpuLoad => format!("{vms} at the measured CPU load per vCPU."),
-        RestartLimit::Cpu => format!("{vms} within the vCPU-to-core ratio of the CPU check."),
-        _ => format!("{vms} if the restart check must pass without moving any VM."),
-    })
 }

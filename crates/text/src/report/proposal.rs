@@ -1,7 +1,6 @@
 //! Describes the proposed placement, and the status before and after a checked change.
 
 use headroom_analysis::advice::change::emptied_hosts;
-use headroom_analysis::advice::moves::Advice;
 use headroom_analysis::advice::recommendation::{Checked, Rejection};
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::analysis::{Analysis, PlacementGoal, Unchanged};
@@ -88,7 +87,7 @@ impl ProposalText {
     fn unchanged(assessment: &Assessment, cause: &Unchanged) -> ProposalText {
         let summary = assessment.uncounted_summary();
         let status = format!("The status stays {}.", summary.label);
-        let is_refuted = matches!(assessment.best_case.planned, Answer::Impossible(_));
+        let is_refuted = matches!(assessment.best_placement.planned, Answer::Impossible(_));
         let (title, explanation) = match cause {
             Unchanged::NotNeeded if assessment.breaks_soft_rule_now() => {
                 let finding = summary.check(CheckKind::Rules).map_or("", |check| &check.finding);
@@ -210,28 +209,15 @@ pub fn empty_hosts_note(before: &Assessment, after: &Assessment) -> Option<Strin
     (!hosts.is_empty()).then(|| format!("Keep {names} empty."))
 }
 
-/// Describes the moves to the proposed placement, with the status that they lead to.
-pub fn moves_with_status(analysis: &Analysis) -> Option<MovesText> {
-    let headline = ProposalText::new(analysis, PlacementGoal::Fewest)?.text();
-    let change = analysis.overview()?.placement().ok();
-    let status =
-        change.map_or(analysis.overview()?.status(), |change| change.after().status).tone();
-    let Some(route) = change.and_then(|change| change.route()) else {
-        let notes = change.map(|_| UNKNOWN_HOSTS.to_owned()).into_iter().collect();
-        return Some(MovesText {
-            status,
-            headline,
-            why: None,
-            times: None,
-            notes,
-            rows: Vec::new(),
-        });
+/// The status that the proposed placement leads to, as a headline, and the moves that reach it.
+pub fn moves_with_status(analysis: &Analysis) -> Option<(String, MovesText)> {
+    let overview = analysis.overview()?;
+    let text = match overview.placement().map(|change| change.route()) {
+        Ok(Some(route)) => describe_moves(&route.assessment.cluster, &route.moves),
+        Ok(None) => MovesText { notes: vec![UNKNOWN_HOSTS.to_owned()], ..MovesText::default() },
+        Err(_) => MovesText::default(),
     };
-    Some(MovesText {
-        status,
-        headline,
-        ..describe_moves(&route.assessment.cluster, &Advice::Moves(route.moves.clone()))
-    })
+    Some((ProposalText::from_overview(overview).text(), text))
 }
 
 /// The note for a proposal that includes VMs without a current host.

@@ -1,35 +1,32 @@
 //! Arranges the text of the other [`crate::report`] modules into the sections of the full report.
 
-use headroom_analysis::analysis::Analysis;
-use headroom_analysis::analysis::chosen_failure::TABLE_EFFORT;
 use headroom_analysis::analysis::overview::Overview;
-use headroom_assess::assess::CapacityOnly;
+use headroom_analysis::analysis::{Analysis, Unchanged};
+use headroom_assess::assess::Assessment;
 use headroom_model::base::Status;
 use headroom_model::base::problem::{Problem, Severity};
 use headroom_model::model::Plan;
 use headroom_model::units::count;
 use headroom_solver::placement::Answer;
 
-use super::advice::ChoicesText;
-use super::advice::FixText;
+use super::advice::{ChoicesText, FixText};
 use super::blocks::{Block, Cell, Row, Table};
 use super::brief::{AdviceName, Brief, freedom_sentences};
 use super::proposal::moves_with_status;
 use super::tolerance::ToleranceText;
-use super::{best_case_sentence, headroom_answer, headroom_evidence};
+use super::{headroom_answer, headroom_evidence};
 use crate::chart;
 use crate::chart::hosts::BarState;
-use crate::chart::levels::Survived;
-use crate::report::advice::describe_needed;
 use crate::report::migration::times::times_with_ranges;
+use crate::report::sizing::onto::placement_table;
 use crate::report::truncation::truncation_note;
 use crate::report::words::exact_memory;
 use crate::report::{
-    MAX_PROOF_ROWS, checks_table, failure, headroom, levels, migration, placement, probe, quorum,
-    readiness, refutation_proof, restart_proof, settings, storage, verdict,
+    MAX_PROOF_ROWS, checks_table, failure, migration, placement, quorum, readiness,
+    refutation_proof, restart_proof, settings, sizing, storage, verdict,
 };
 
-/// Maximum number of rows that a table shows.
+/// Maximum number of rows that a table of the full report shows.
 const MAX_ROWS: usize = 50;
 
 /// A part of the summary under its own heading.
@@ -46,21 +43,33 @@ pub struct Section {
 pub fn sections(analysis: &Analysis) -> Vec<Section> {
     let mut sections = Vec::new();
     if let Some(overview) = analysis.overview() {
-        let by_capacity = overview.capacity_evidence();
-        sections.push(section("Verdict", verdict_blocks(overview.with_exact_count(), by_capacity)));
-        sections.push(section("Failures", failure_blocks(analysis, by_capacity)));
-        sections.push(section("Headroom", headroom_blocks(overview)));
+        let overview = overview.with_exact_count();
+        let brief = Brief::new(overview, AdviceName::Section);
+        sections.push(section("Verdict", verdict_blocks(overview, brief.clone())));
+        sections.extend(answers(overview, &brief, MAX_ROWS));
         sections.push(section("Hosts", host_table(overview)));
-        sections.push(section("Placement", placement_blocks(overview)));
-        sections.push(section("Migration", migration_blocks(overview)));
         sections.push(section("Validate", readiness::risks(analysis)));
-    } else if let Some(needed) = describe_needed(analysis) {
-        let blocks = notes([needed.headline]).into_iter().chain(needed.blocks);
-        sections.push(section("Hosts needed", blocks.collect()));
     }
-    sections.push(section("Problems", problems(&analysis.problems_with_best_case())));
+    sections.extend(hosts_needed(analysis));
+    sections.push(section("Problems", problems(&analysis.problems_with_best_placement())));
     sections.push(section("Assumptions", assumptions(analysis.plan())));
     sections
+}
+
+/// The sections that give each answer with its evidence. A table of VMs has at most `max_rows` rows.
+pub fn answers(overview: Overview, brief: &Brief, max_rows: usize) -> [Section; 4] {
+    [
+        section("Failures", failure_blocks(overview, brief)),
+        section("Headroom", headroom_blocks(overview, brief)),
+        section("Placement", placement_blocks(overview, brief, max_rows)),
+        section("Migration", migration_blocks(overview, max_rows)),
+    ]
+}
+
+/// The sizing of a plan that has VMs and host models, but no host in service.
+pub fn hosts_needed(analysis: &Analysis) -> Option<Section> {
+    let text = sizing::listed_models(analysis)?;
+    Some(section("Hosts needed", [notes([text.headline]), text.blocks].concat()))
 }
 
 fn section(title: &'static str, blocks: Vec<Block>) -> Section {
@@ -71,14 +80,12 @@ fn notes(sentences: impl IntoIterator<Item = String>) -> Vec<Block> {
     sentences.into_iter().map(Block::Note).collect()
 }
 
-fn verdict_blocks(overview: Overview, by_capacity: CapacityOnly) -> Vec<Block> {
-    let (assessment, text) = (overview.assessment(), verdict(by_capacity));
-    let (basis, summary) =
-        (placement::basis(&assessment.cluster, assessment.basis), overview.summary());
+fn verdict_blocks(overview: Overview, brief: Brief) -> Vec<Block> {
+    let summary = overview.summary();
     let mut blocks = notes([format!("{}: {}", summary.label, summary.headline)]);
     blocks.extend(notes(super::inventory_sentence([overview.plan().inventory_date].into_iter())));
-    if !assessment.cluster.vms.is_empty() {
-        let brief = Brief::new(overview, AdviceName::Section).beside_choices(overview);
+    if !overview.assessment().cluster.vms.is_empty() {
+        let brief = brief.beside_choices(overview);
         blocks.extend(ChoicesText::new(overview).iter().flat_map(ChoicesText::blocks));
         let step = brief.next_step.map(|step| format!("{}: {}", step.label, step.above_advice));
         blocks.extend(notes(step));
@@ -86,100 +93,59 @@ fn verdict_blocks(overview: Overview, by_capacity: CapacityOnly) -> Vec<Block> {
         let fix = fix.filter(|_| brief.fix.is_some());
         blocks.extend(notes(fix.into_iter().flat_map(|fix| FixText::new(fix).lines())));
         blocks.extend(brief.comparison.map(Block::Table));
-        blocks.extend(notes([brief.memory.text(false)]));
-        if brief.headroom.larger.is_some() || overview.second_plan().is_some() {
+        if overview.second_plan().is_some() {
             blocks.extend(notes(brief.headroom.line.into_iter().chain(brief.headroom.larger)));
         }
-        blocks.extend(notes(brief.domains.into_iter().map(|(_, text)| text)));
     }
-    blocks.push(Block::Table(checks_table(&text.summary)));
-    let has_proof = text.why.is_some();
-    let sentences = text.why.into_iter().chain(text.next).chain(text.besides);
-    blocks.extend(notes(sentences.chain([text.label, basis])));
-    let mut worst = by_capacity.levels.iter().filter_map(|level| level.worst.as_ref());
-    let reason = worst.next().and_then(|worst| worst.reason.as_ref()).filter(|_| has_proof);
-    blocks.extend(reason.map_or_else(Vec::new, |reason| {
-        restart_proof(&assessment.cluster, reason, MAX_PROOF_ROWS)
-    }));
+    blocks.push(Block::Table(checks_table(&summary)));
     blocks
 }
 
-fn failure_blocks(analysis: &Analysis, by_capacity: CapacityOnly) -> Vec<Block> {
-    let assessment = by_capacity.assessment;
-    let row = |level: &headroom_solver::survival::Level| {
-        let survived = Survived::from_level(by_capacity, level);
-        let tone = match survived {
-            Survived::All => Status::Ok,
-            Survived::Some => Status::Tight,
-            Survived::None => Status::Broken,
-            Survived::Unknown => Status::Unknown,
-        };
-        let worst = level.worst.as_ref().filter(|worst| !worst.hosts.is_empty());
-        let worst = worst.map(|worst| levels::worst_set(assessment, worst) + ".");
-        Row::from(vec![
-            count(level.failures.into()).into(),
-            Cell::with_status(survived.label(), tone),
-            levels::sentence(by_capacity, level).into(),
-            worst.unwrap_or_default().into(),
-        ])
-    };
-    let table = Table::new(
-        "Scenarios by capacity, quorum and storage alone",
-        ["Failures", "Scenarios", "Result", "Worst case"],
-        by_capacity.levels.iter().map(row),
-    );
-    let mut blocks = Vec::new();
-    if let Some(tolerance) = ToleranceText::new(analysis) {
+/// The tolerated failures, the memory sum, and the proof of a failure within the target.
+fn failure_blocks(overview: Overview, brief: &Brief) -> Vec<Block> {
+    let (assessment, evidence) = (overview.assessment(), overview.capacity_evidence());
+    let (cluster, text, mut blocks) = (&assessment.cluster, verdict(evidence), Vec::new());
+    if let Some(tolerance) = ToleranceText::new(overview.analysis()) {
         blocks.push(Block::Note(tolerance.sentence));
         blocks.extend((!tolerance.table.rows.is_empty()).then_some(Block::Table(tolerance.table)));
     }
-    blocks.push(Block::Table(table));
+    blocks.extend(notes((!cluster.vms.is_empty()).then(|| brief.memory.text(false))));
+    blocks.extend(notes(brief.domains.iter().map(|(_, text)| text.clone())));
+    if let Some(why) = text.why {
+        blocks.push(Block::Note(why));
+        let worst =
+            assessment.capacity_in(evidence.levels).1.and_then(|level| level.worst.as_ref());
+        let reason = worst.and_then(|worst| worst.reason.as_ref());
+        blocks.extend(
+            reason.iter().flat_map(|reason| restart_proof(cluster, reason, MAX_PROOF_ROWS)),
+        );
+    }
+    blocks.extend(notes(text.next));
+    if let Answer::Impossible(refutation) = &evidence.best_placement.planned {
+        blocks.extend(refutation_proof(cluster, refutation, MAX_PROOF_ROWS));
+    }
+    blocks.extend(notes(text.besides));
     blocks.extend(notes(
         [quorum::sentence(assessment)].into_iter().chain(storage::sentence(assessment)),
     ));
+    blocks.extend(notes([format!(
+        "{} {}",
+        text.label,
+        placement::basis(cluster, assessment.basis)
+    )]));
     blocks
 }
 
-fn headroom_blocks(overview: Overview) -> Vec<Block> {
-    let (analysis, assessment, best_case) =
-        (overview.analysis(), overview.assessment(), overview.best_case());
-    let (plan, text) = (analysis.plan(), headroom_answer(analysis));
-    let probe_size = probe(plan, analysis.policy());
-    let verified = overview.headroom();
+fn headroom_blocks(overview: Overview, brief: &Brief) -> Vec<Block> {
+    let (plan, headroom) = (overview.plan(), overview.headroom());
     let sentences = [
-        Some(text.text()),
-        verified.map(|headroom| headroom_evidence(headroom).join(" ")),
-        best_case_sentence(assessment, best_case, probe_size, verified),
+        Some(headroom_answer(overview.analysis()).text()),
+        headroom.and(brief.headroom.larger.clone()),
+        headroom.map(|headroom| headroom_evidence(headroom).join(" ")),
     ];
-    let reserve_note = super::hosts::reserve_sentences(plan);
-    let vcpus = super::hosts::vcpus_per_core(plan, &assessment.cluster);
-    let sentences =
-        sentences.into_iter().flatten().chain(headroom(assessment, best_case, probe_size).limit);
-    let mut blocks = notes(sentences.chain(reserve_note).chain(vcpus));
-    blocks.extend(proof_of_limit(overview));
-    blocks
-}
-
-/// The proof that no more VMs fit. If the existing VMs do not fit, see [`proof_of_no_placement`].
-pub fn proof_of_limit(overview: Overview) -> Vec<Block> {
-    let (assessment, best_case) = (overview.assessment(), overview.best_case());
-    match (&best_case.planned, &best_case.headroom.limit) {
-        (Answer::Placed(_), Some(limit)) => {
-            refutation_proof(&assessment.cluster, limit, MAX_PROOF_ROWS)
-        }
-        _ => Vec::new(),
-    }
-}
-
-/// The proof that no placement meets the target, as tables.
-pub fn proof_of_no_placement(overview: Overview) -> Vec<Block> {
-    let (assessment, best_case) = (overview.assessment(), overview.best_case());
-    match &best_case.planned {
-        Answer::Impossible(refutation) => {
-            refutation_proof(&assessment.cluster, refutation, MAX_PROOF_ROWS)
-        }
-        _ => Vec::new(),
-    }
+    let reserves = super::hosts::reserve_sentences(plan);
+    let vcpus = super::hosts::vcpus_per_core(plan, &overview.assessment().cluster);
+    notes(sentences.into_iter().flatten().chain(reserves).chain(vcpus))
 }
 
 /// A row for each host, with its memory and the effect of its failure.
@@ -189,17 +155,13 @@ fn host_table(overview: Overview) -> Vec<Block> {
     let cluster = &assessment.cluster;
     let chart = chart::hosts::hosts(plan, policy, assessment, assessment.assumed_placement(), None);
     let failures = assessment.failures();
-    let evaluate = failures.evaluator(TABLE_EFFORT);
     let row = |bar: &chart::hosts::HostBar| {
         let (state, failure_effect) = match bar.state {
             BarState::Maintenance => ("not in service", String::new()),
-            _ => {
-                let text = failure::describe(
-                    &failures,
-                    &evaluate(&headroom_solver::cluster::FailureUnit::host(bar.host)),
-                );
-                ("in service", text.sentence)
-            }
+            _ => (
+                "in service",
+                failure::describe(&failures, &overview.host_failure(bar.host)).sentence,
+            ),
         };
         vec![
             cluster.host_label(bar.host),
@@ -220,24 +182,55 @@ fn host_table(overview: Overview) -> Vec<Block> {
     blocks
 }
 
-fn placement_blocks(overview: Overview) -> Vec<Block> {
-    let Some(text) = moves_with_status(overview.analysis()) else {
+fn placement_blocks(overview: Overview, brief: &Brief, max_rows: usize) -> Vec<Block> {
+    let Some((headline, text)) = moves_with_status(overview.analysis()) else {
         return Vec::new();
     };
-    let mut blocks = notes([text.headline.clone()]);
-    blocks.extend(notes(freedom_sentences(overview)));
+    let (answer, mut blocks) = (&brief.placement, notes([headline]));
+    blocks.extend(notes(
+        freedom_sentences(overview).into_iter().chain(answer.headroom_basis.clone()),
+    ));
     blocks.extend(text.table());
     blocks.extend(notes(text.notes));
-    blocks.extend(proof_of_no_placement(overview));
+    blocks.extend(notes(Some(answer.method.clone()).filter(|method| !method.is_empty())));
+    match placement_table(overview) {
+        Some(counts) => {
+            let caption = "VMs per host after the fix".to_owned();
+            blocks.push(Block::Table(Table { caption, ..counts }));
+        }
+        None => blocks.extend(notes(answer.hosts.clone())),
+    }
+    match overview.placement() {
+        Ok(change) => blocks.extend(vm_hosts("Proposed placement", change.assessment(), max_rows)),
+        Err(Unchanged::NotNeeded) => {
+            blocks.extend(vm_hosts("Current placement", overview.assessment(), max_rows));
+        }
+        Err(_) => {}
+    }
     blocks
 }
 
-fn migration_blocks(overview: Overview) -> Vec<Block> {
+/// The host of each VM.
+fn vm_hosts(caption: &str, assessment: &Assessment, max_rows: usize) -> Vec<Block> {
+    let Assessment { cluster, placement, .. } = assessment;
+    let placed = cluster.unit_indices().filter_map(|unit| Some((unit, placement.host_of(unit)?)));
+    let placed = Vec::from_iter(placed);
+    let rows = placed.iter().take(max_rows);
+    let rows = rows.map(|(unit, host)| vec![cluster.unit_name(*unit), cluster.host_name(*host)]);
+    let table =
+        (!placed.is_empty()).then(|| Block::Table(Table::new(caption, ["VM", "Host"], rows)));
+    table
+        .into_iter()
+        .chain(truncation_note(placed.len(), max_rows, "more VM", "more VMs"))
+        .collect()
+}
+
+fn migration_blocks(overview: Overview, max_rows: usize) -> Vec<Block> {
     let (plan, times) = (overview.plan(), &overview.assessment().migration);
     // One more row shows whether any is left out. A row can cover several VM groups.
-    let mut table = times_with_ranges(plan, times, MAX_ROWS + 1);
-    let is_truncated = table.rows.len() > MAX_ROWS;
-    table.rows.truncate(MAX_ROWS);
+    let mut table = times_with_ranges(plan, times, max_rows.saturating_add(1));
+    let is_truncated = table.rows.len() > max_rows;
+    table.rows.truncate(max_rows);
     let mut blocks = notes([migration::takeaway(plan, times)]);
     if !table.rows.is_empty() {
         blocks.push(Block::Table(table));

@@ -3,10 +3,13 @@
 use headroom_analysis::analysis::Analysis;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_assess::assess::tolerance::ToleranceRow;
+use headroom_model::base::Status;
 use serde::{Deserialize, Serialize};
 
 use super::FailureModel;
 use super::blocks::{Cell, Row, Table};
+use crate::chart::drawing::{self, BAR_HEIGHT, Tone};
+use crate::chart::{AXIS_LENGTH, Drawing};
 
 /// The count of tolerated failures, and the verdict for each number.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -48,6 +51,28 @@ impl ToleranceText {
         match &self.next {
             Some(next) => format!("{} {next}", self.sentence),
             None => self.sentence.clone(),
+        }
+    }
+
+    /// The table as a chart, with a bar for each row.
+    pub fn drawing(&self) -> Drawing {
+        let bar = |row: &Row| {
+            let [failed, status, reason] = row.cells.as_slice() else { return None };
+            let tone = match status.tone? {
+                Status::Ok => Tone::Good,
+                Status::Tight => Tone::Strict,
+                Status::Broken => Tone::Bad,
+                Status::Unknown => Tone::Open,
+            };
+            let mut bar = drawing::Row::new(&failed.text, &status.text, BAR_HEIGHT);
+            bar.bar(tone, 0.0, AXIS_LENGTH, reason.text.clone());
+            Some(bar)
+        };
+        Drawing {
+            title: self.table.caption.clone(),
+            caption: self.text(),
+            rows: self.table.rows.iter().filter_map(bar).collect(),
+            legend: Vec::new(),
         }
     }
 }

@@ -1,9 +1,9 @@
 //! The text of the verdict: the summary, followed by its evidence and by secondary results.
 
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::CapacityOnly;
 use headroom_assess::assess::checks::{CheckState, Summary, SummaryStatus};
 use headroom_assess::assess::variants::{MemoryAccounting, Variant};
-use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::base::Status;
 use headroom_model::model::CheckKind;
 use headroom_solver::placement::Answer;
@@ -12,9 +12,9 @@ use serde::{Deserialize, Serialize};
 
 use super::FailureModel;
 use super::blocks::{Cell, Row, Table};
-use super::caveats::{self, remedy, with_caveat};
+use super::caveats::{self, remedy};
 use super::failure::dynamic_memory_caveat;
-use super::levels::{Chip, chip, down};
+use super::levels::down;
 use super::quorum;
 use super::reason::{blame, reason, refutation};
 
@@ -39,11 +39,9 @@ pub struct VerdictText {
     pub next: Option<String>,
     /// Secondary results: other ways to count demand, and the failure of a witness.
     pub besides: Vec<String>,
-    /// A status badge for each number of failures.
-    pub chips: Vec<Chip>,
 }
 
-/// Describes the verdict on the tested placement. It has a chip for each of the levels.
+/// Describes the verdict on the tested placement.
 pub fn verdict(by_capacity: CapacityOnly) -> VerdictText {
     let assessment = by_capacity.assessment;
     let summary = assessment.summary_in(by_capacity.levels);
@@ -62,7 +60,6 @@ pub fn verdict(by_capacity: CapacityOnly) -> VerdictText {
         label: FailureModel::from_cluster(&assessment.cluster).label(),
         next: next_step(by_capacity, capacity).filter(|_| is_applicable),
         besides: variants.chain(quorum::lost_witness(&assessment.cluster)).collect(),
-        chips: by_capacity.levels.iter().map(|level| chip(by_capacity, level)).collect(),
         summary,
     }
 }
@@ -160,8 +157,8 @@ fn failure_explanation(by_capacity: CapacityOnly, level: &Level) -> Option<Strin
     Some(sentences.into_iter().flatten().collect::<Vec<String>>().join(" "))
 }
 
-/// Suggests a fix for quorum or storage if capacity is sufficient. Otherwise states whether another
-/// placement would meet the target.
+/// Suggests a fix for quorum or storage if capacity is sufficient. Otherwise explains why no
+/// placement meets the target, if that is so.
 fn next_step(by_capacity: CapacityOnly, capacity: Verdict) -> Option<String> {
     let assessment = by_capacity.assessment;
     let cluster = &assessment.cluster;
@@ -171,17 +168,13 @@ fn next_step(by_capacity: CapacityOnly, capacity: Verdict) -> Option<String> {
         return (!is_healthy).then(|| remedy(assessment)).filter(|remedy| !remedy.is_empty());
     }
     let goal = super::placement::goal(cluster, target);
-    match &by_capacity.best_case.planned {
-        Answer::Placed(_) if assessment.basis == Basis::Planned => None,
-        Answer::Placed(_) => {
-            let suggestion = format!("By capacity, a different placement {goal}. See Placement.");
-            Some(with_caveat(suggestion, cluster, target))
-        }
+    match &by_capacity.best_placement.planned {
+        Answer::Placed(_) => None,
         Answer::Impossible(proof) => {
             let explanation = refutation(cluster, proof, target);
             let result_without = format!("there is a placement that {goal}");
             let is_healthy = assessment.ground.after(target).overall() == Health::Kept;
-            let blame_note = blame(&by_capacity.best_case.blocking_rules, &result_without);
+            let blame_note = blame(&by_capacity.best_placement.blocking_rules, &result_without);
             Some(match blame_note.filter(|_| is_healthy) {
                 Some(blame_note) => format!("{explanation} {blame_note}"),
                 None => explanation,

@@ -1,14 +1,13 @@
 //! Tests the headlines and tables of the advice topics.
 
 use headroom_model::model::{
-    HostGroup, Plan, PlatformId, ProbeVm, Service, SharedDisk, Takeover, VmGroup, Witness,
+    HostGroup, Plan, PlatformId, Service, SharedDisk, Takeover, VmGroup, Witness,
 };
 use headroom_model::settings::Effort;
 use headroom_model::units::{ByteRate, Memory, Percent};
-use headroom_text::report::advice::{advice, topics};
-use headroom_text::report::blocks::Block;
+use headroom_text::report::advice::topics;
 
-use test_support::advice::{EFFORT, set_two_probe_sizes};
+use test_support::advice::{EFFORT, advice};
 use test_support::simple::simple_plan;
 use test_support::tables::tables;
 
@@ -21,59 +20,13 @@ fn headline_and_rows(plan: &Plan, topic: &str) -> (String, Vec<String>) {
     (text.headline, rows)
 }
 
-#[test]
-fn purchase_advice_includes_proofs() {
-    let plan = simple_plan(&[16; 3], &[(8, 0); 5]);
-    let (headline, rows) = headline_and_rows(&plan, "hosts");
-    assert_eq!(
-        headline,
-        "1 more host of 16 GiB and 16 cores is enough for all VMs to fit while tolerating 1 host \
-         failure. After VMs are moved, the status is Safe. 2 more hosts of 16 GiB and 16 cores are \
-         enough for all VMs to fit while tolerating 2 host failures. After VMs are moved, the status \
-         is Safe."
-    );
-    assert_eq!(
-        rows,
-        [
-            "16 GiB and 16 cores | 1 host | 0 hosts",
-            "Single host with 16 cores | 16 GiB | –",
-            "16 GiB and 16 cores | 2 hosts | 1 host",
-            "Single host with 16 cores | none found | any memory"
-        ]
-    );
-    let details = row_details(&plan, "hosts");
-    for index in [0, 2, 3] {
-        let reason = &details[index];
-        assert!(["h0", "40 GiB", "32 GiB"].iter().all(|part| reason.contains(part)), "{reason}");
-    }
-    // Capacity allows a second failure, but quorum needs two of the three votes.
-    let plan = simple_plan(&[16; 3], &[(8, 0)]);
-    let (headline, _) = headline_and_rows(&plan, "hosts");
-    for part in [
-        "All VMs fit on the existing hosts while tolerating 1 host failure. 1 more host of 16 GiB",
-        "2 host failures. The status is then Safe.",
-        "A witness is assumed (disk)",
-    ] {
-        assert!(headline.contains(part), "{headline}");
-    }
-    assert!(row_details(&plan, "hosts")[0].contains("the cluster would lose quorum"));
-}
-
 /// A host that reports 2,047 GiB has 2 TiB installed.
 #[test]
 fn suggested_hosts_have_sizes_that_can_be_bought() {
-    let (headline, rows) =
-        headline_and_rows(&simple_plan(&[2047; 3], &[(1100, 0), (1100, 1), (1100, 2)]), "hosts");
-    let installed = Memory::from_gib(2048);
-    assert!(headline.starts_with(&format!("1 more host of {installed} ")), "{headline}");
-    assert!(rows[1].contains(&format!("| {} |", Memory::from_gib(1536))), "{rows:?}");
-}
-
-/// The details of each row in the tables of a topic.
-fn row_details(plan: &Plan, topic: &str) -> Vec<String> {
-    let text = advice(plan, topic, Effort::THOROUGH).unwrap();
-    let rows = tables(&text).into_iter().flat_map(|table| &table.rows);
-    rows.map(|row| format!("{:?}", row.details)).collect()
+    let (_, rows) =
+        headline_and_rows(&simple_plan(&[2047; 3], &[(1100, 0), (1100, 1), (1100, 2)]), "next");
+    let purchase = format!("Buy 1 host of {} ", Memory::from_gib(2048));
+    assert!(rows.iter().any(|row| row.contains(&purchase)), "{rows:?}");
 }
 
 #[test]
@@ -105,48 +58,30 @@ fn fixes_report_the_resulting_status() {
 }
 
 #[test]
-fn frontier_and_growth_include_proofs() {
+fn growth_includes_its_proof() {
     let mut plan = simple_plan(&[16; 3], &[(8, 0)]);
-    set_two_probe_sizes(&mut plan);
     plan.growth_per_month = Some(Percent::new(50));
-    let (headline, rows) = headline_and_rows(&plan, "frontier");
-    assert_eq!(
-        headline,
-        "In the best case, the cluster has capacity for 3 more VMs of 8 GiB and 1 vCPU, or 6 of 4 GiB and 1 vCPU, \
-         while tolerating 1 host failure."
-    );
-    assert_eq!([&*rows[0], &*rows[3]], ["0 | 6", "3 | 0"]);
-    assert!(row_details(&plan, "frontier")[0].contains("36 GiB"));
     // One VM grows to 1.5^4 = 5.06 VMs in 4 months.
     let (headline, rows) = headline_and_rows(&plan, "growth");
     assert_eq!(
         headline,
         "At 50% growth a month, capacity lasts 3 months (3 VMs) while tolerating 1 host failure. \
-         The cluster is full in month 4 (5 VMs)."
+         With no other change, the cluster is full in month 4 (5 VMs)."
     );
-    assert_eq!(rows[0], "3 | 3 | All VMs fit.");
-    // Months 0 to 5 have 1, 1, 2, 3, 5 and 7 VMs. Six fit without a failure, and four after one
-    // failure, or six with an extra host. Three hosts lose quorum after two failures.
-    assert_eq!(
-        rows[2..],
-        [
-            "While tolerating no host failures | 4 months | 5",
-            "While tolerating 1 host failure | 3 months | 4",
-            "While tolerating 2 host failures | already unsafe: quorum tolerates 1 failure | now",
-            "With 1 more host of 16 GiB, while tolerating 1 host failure | 4 months | 5"
-        ]
+    assert_eq!(rows[0], "3 | 3 | The status is then Safe.");
+    assert!(
+        rows[1].starts_with("4 | 5 | Not all VMs fit.") && rows[1].contains("40 GiB"),
+        "{rows:?}"
     );
 }
 
 #[test]
 fn inapplicable_advice_is_explained_or_omitted() {
     let plan = simple_plan(&[16; 2], &[(10, 0), (10, 1)]);
-    let (headline, _) = headline_and_rows(&plan, "frontier");
-    assert!(headline.starts_with("No VMs can be added"), "{headline}");
     assert_eq!(advice(&plan, "growth", EFFORT), None);
     assert!(!topics(&plan).iter().any(|(topic, _)| *topic == "growth"));
     assert_eq!(advice(&plan, "weather", EFFORT), None);
-    assert_eq!(advice(&simple_plan(&[], &[]), "hosts", EFFORT), None);
+    assert_eq!(advice(&simple_plan(&[], &[]), "next", EFFORT), None);
 }
 
 #[test]
@@ -266,19 +201,4 @@ fn suggests_fixes_for_a_non_converging_migration() {
     assert_eq!(outcome_under("QEMU"), "does not converge");
     assert_eq!(outcome_under("QEMU with auto-converge"), "guest throttled");
     assert_eq!(outcome_under("Hyper-V 2012 R2 and later"), "forced stop");
-}
-
-/// If no VM of the second size fits, the chart's vertical axis would be empty.
-#[test]
-fn frontier_chart_is_omitted_if_the_second_size_never_fits() {
-    let mut plan = simple_plan(&[16; 3], &[(8, 0)]);
-    set_two_probe_sizes(&mut plan);
-    let is_drawn = |plan: &Plan| {
-        let text = advice(plan, "frontier", EFFORT).unwrap();
-        let mut blocks = text.blocks.iter();
-        blocks.any(|block| matches!(block, Block::Picture(_)))
-    };
-    assert!(is_drawn(&plan));
-    plan.second_probe = Some(ProbeVm { memory: Memory::from_gib(17), vcpus: 1 });
-    assert!(!is_drawn(&plan));
 }

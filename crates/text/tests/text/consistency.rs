@@ -9,9 +9,8 @@ use headroom_model::model::{
 };
 use headroom_model::settings::Effort;
 use headroom_model::units::{DiskSpace, Memory};
-use headroom_text::report::advice::advice;
 use headroom_text::report::{storage, verdict};
-use test_support::advice::next_actions;
+use test_support::advice::{advice, next_actions};
 
 use test_support::simple::{assessment, simple_plan};
 use test_support::sites::{lightly_loaded, sites};
@@ -57,24 +56,6 @@ fn reports_assumed_witness_when_the_result_depends_on_it() {
     );
     plan.policy.witness = Some(Witness::Disk);
     assert!(!advice_text(&plan, "night").contains("witness is assumed"));
-}
-
-/// Nine VMs need all three hosts. It is enough to add one host to each of two racks, or a single
-/// host in a fourth rack.
-#[test]
-fn purchase_minimum_applies_only_to_the_searched_fault_domains() {
-    let mut plan = sites(PlatformId::Vsphere8, &[1, 1, 1]);
-    plan.vms = vec![VmGroup { count: 9, ..VmGroup::new("vm", Memory::from_gib(16), 1) }];
-    assert_contains_all(
-        &advice_text(&plan, "hosts"),
-        &[
-            "(1 in site0 and 1 in site1) are enough",
-            "1 host in these fault domains",
-            "The status is then Safe.",
-            "In new locations, 1 is enough (1 in a new fault domain).",
-            "any memory in these fault domains",
-        ],
-    );
 }
 
 /// The data fits on four hosts, but not on three.
@@ -303,15 +284,6 @@ fn move_advice_warns_when_quorum_is_at_risk() {
         &advice_text(&plan, "moves"),
         &["Moving VMs does not help. The status stays Not safe. The cluster can lose quorum"],
     );
-}
-
-/// One of the three hosts has fewer drives, so it is offered as a separate model.
-#[test]
-fn purchase_options_distinguish_hosts_by_drives() {
-    let mut plan = with_host_storage(lightly_loaded(PlatformId::Proxmox, 3), StorageKind::Ceph);
-    plan.vms[0].disk = Some(DiskSpace::from_gigabytes(8_000));
-    plan.hosts[2].drives = Some(2);
-    assert_contains_all(&advice_text(&plan, "hosts"), &["64 GiB and 16 cores (2 drives)"]);
 }
 
 /// With three racks, the witness is in a fourth location, so the text must not call it a third.

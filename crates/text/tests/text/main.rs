@@ -10,7 +10,6 @@ mod compare;
 mod consistency;
 mod fix_text;
 mod fleet;
-mod moves;
 mod operations;
 mod option_space;
 mod options;
@@ -29,14 +28,12 @@ use headroom_model::settings::EffectivePolicy;
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 use headroom_solver::cluster::HostIndex;
-use headroom_solver::placement::{Answer, Headroom};
+use headroom_solver::placement::Answer;
 use headroom_text::chart::drawing::{Mark, Shape, Tone};
 use headroom_text::chart::hosts::hosts;
-use headroom_text::report::HeadroomText;
 use headroom_text::report::explain::more_vms;
 use headroom_text::report::failure::failure;
-use headroom_text::report::levels::{sentence, share, takeaway};
-use headroom_text::report::{headroom, placement, probe, quorum, verdict, words};
+use headroom_text::report::{headroom_answer, quorum, verdict, words};
 
 use test_support::full::{FullAssessment, assess_fully};
 use test_support::simple::simple_plan;
@@ -84,7 +81,7 @@ fn cluster_without_headroom_is_tight() {
 }
 
 #[test]
-fn unsafe_placement_suggests_a_better_one() {
+fn unsafe_placement_names_the_vm_and_its_shortfall() {
     let vms = [(10, 0), (2, 0), (2, 1), (2, 1), (4, 1), (4, 2), (4, 2)];
     check_verdict(
         &simple_plan(&[16, 16, 16], &vms),
@@ -94,7 +91,7 @@ fn unsafe_placement_suggests_a_better_one() {
             "v0 needs 10 GiB, and the closest fit, h2, is 2 GiB short.",
             "v0 needs 10 GiB of memory. If h0 fails, no permitted host has that much \
              free. The closest fit, h1, is 2 GiB of memory short.",
-            "By capacity, a different placement tolerates 1 host failure. See Placement.",
+            "",
         ],
     );
 }
@@ -173,7 +170,7 @@ fn failed_fault_domain_removes_the_votes_of_all_its_hosts() {
 #[test]
 fn inconclusive_search_is_reported_as_undecided() {
     let mut assessment = assessment(&simple_plan(&[10; 4], &[(6, 0), (6, 1), (6, 2), (6, 3)]));
-    assessment.best_case.planned = Answer::Undecided;
+    assessment.best_placement.planned = Answer::Undecided;
     assert_eq!(
         verdict(assessment.capacity_only()).next.unwrap(),
         "The search could not decide whether any placement tolerates 1 host \
@@ -245,134 +242,19 @@ fn failure_text_reports_which_vms_restart() {
     );
 }
 
-fn best_case_text(plan: &Plan, policy: &EffectivePolicy) -> HeadroomText {
-    let assessment = assessment(plan);
-    headroom(&assessment, &assessment.best_case, probe(plan, policy))
-}
-
 #[test]
 fn headroom_reports_vm_count_and_limiting_resource() {
     let mut plan = simple_plan(&[16, 16, 16], &[(6, 0), (6, 1), (6, 2)]);
     plan.probe = Some(ProbeVm { memory: Memory::from_gib(4), vcpus: 2 });
-    let assessment = assessment(&plan);
-    let policy = EffectivePolicy::from_plan(&plan);
-    let text = headroom(&assessment, &assessment.best_case, probe(&plan, &policy));
-    assert_eq!(text.number, "3");
+    let analysis = ::headroom::analyze(&plan);
+    let text = headroom_answer(&analysis);
+    // 18 GiB and three times 4 GiB fit the 32 GiB that remain.
     assert_eq!(
-        text.sentence,
-        "3 more VMs of 4 GiB and 2 vCPUs fit while tolerating 1 host failure, if \
-         VMs are rebalanced."
+        text.text(),
+        "You can add 3 VMs of 4 GiB and still survive one host failure. Beyond that, the hosts \
+         could run out of memory after a failure."
     );
-    assert_eq!(
-        text.limit.unwrap_or_default(),
-        "4 more VMs would not fit. If h0 fails, the VMs need 34 GiB of memory, \
-         with 32 GiB available (2 GiB short)."
-    );
-    assert_eq!(more_vms(::headroom::analyze(&plan).overview().unwrap()).result, text.sentence);
-}
-
-/// The cluster has enough capacity, but the VMs overload their current host.
-#[test]
-fn headroom_mentions_required_rebalancing() {
-    let plan = simple_plan(&[16, 16, 16], &[(6, 0), (6, 0), (6, 0)]);
-    let policy = EffectivePolicy::from_plan(&plan);
-    let text = best_case_text(&plan, &policy);
-    assert_eq!(
-        text.sentence,
-        "1 more VM of 6 GiB and 1 vCPU fits while tolerating 1 host failure, if \
-         VMs are rebalanced."
-    );
-    // The current placement tolerates any host failure, but two more VMs of 6 GiB would leave no
-    // host for the 7 GiB VM to restart on.
-    let mut plan = simple_plan(&[12; 3], &[(7, 0), (5, 1)]);
-    plan.probe = Some(ProbeVm { memory: Memory::from_gib(6), vcpus: 2 });
-    assert_eq!(assessment(&plan).tolerated(), Some(1));
-    let sentence = |plan: &Plan| best_case_text(plan, &policy).sentence;
-    let prefix = "2 more VMs of 6 GiB and 2 vCPUs fit while tolerating 1 host failure";
-    assert_eq!(sentence(&plan), format!("{prefix}, if VMs are rebalanced."));
-    for vm in &mut plan.vms {
-        vm.current_hosts.clear();
-    }
-    assert_eq!(sentence(&plan), format!("{prefix}."));
-}
-
-#[test]
-fn undecided_headroom_reports_both_bounds() {
-    let plan = simple_plan(&[16, 16, 16], &[(6, 0), (6, 1), (6, 2)]);
-    let mut assessment = assessment(&plan);
-    assessment.best_case.headroom = Headroom {
-        at_least: 438,
-        at_most: 440,
-        limit: None,
-        is_by_disks: false,
-        platform_limit: None,
-        base_fits: true,
-    };
-    let policy = EffectivePolicy::from_plan(&plan);
-    let text = headroom(&assessment, &assessment.best_case, probe(&plan, &policy));
-    assert_eq!(
-        text.sentence,
-        "Between 438 and 440 more VMs of 6 GiB and 1 vCPU fit while tolerating 1 \
-         host failure, if VMs are rebalanced."
-    );
-    assert_eq!(
-        text.limit.unwrap_or_default(),
-        "A placement was found for 438 more, and 441 more cannot fit. The search \
-         could not decide 439 or 440."
-    );
-}
-
-#[test]
-fn levels_count_survived_scenarios() {
-    let assessment = assessment(&simple_plan(&[16, 16, 16], &[(10, 0), (6, 1), (2, 2)]));
-    let actual: Vec<(String, String)> = assessment
-        .levels
-        .iter()
-        .map(|level| {
-            (share(assessment.capacity_only(), level), sentence(assessment.capacity_only(), level))
-        })
-        .collect();
-    let expected = [
-        ("1/1", "All VMs fit if no host fails."),
-        ("3/3", "All protected VMs fit if any 1 of 3 hosts fails."),
-        ("0/3", "If 2 hosts fail, there are always VMs that do not fit."),
-        ("0/1", "If 3 hosts fail, there are always VMs that do not fit."),
-    ];
-    for ((share, sentence), expected) in actual.iter().zip(expected) {
-        assert_eq!((share.as_str(), sentence.as_str()), expected);
-    }
-    assert_eq!(
-        takeaway(assessment.capacity_only()),
-        "Capacity, quorum and storage tolerate 1 host failure. If 2 hosts fail, \
-         there are always VMs that do not fit."
-    );
-}
-
-#[test]
-fn counts_single_points_of_failure() {
-    let check = |vms: &[(u64, usize)], expected: &str| {
-        let assessment = assessment(&simple_plan(&[16, 16, 16], vms));
-        assert_eq!(takeaway(assessment.capacity_only()), expected);
-    };
-    check(&[(10, 0), (8, 1), (8, 2)], "If 1 host fails, some VMs do not fit in 1 of 3 scenarios.");
-    check(&[(10, 0), (10, 1), (10, 2)], "If 1 host fails, there are always VMs that do not fit.");
-}
-
-#[test]
-fn proposed_placement_reports_its_moves() {
-    let assessment = assessment(&simple_plan(&[16, 16, 16], &[(10, 0), (6, 0), (4, 1)]));
-    let text = placement::placement(assessment.capacity_only());
-    assert_eq!(text.sentence, "The proposed placement tolerates 1 host failure.");
-    assert_eq!(text.spares, None);
-    assert_eq!(
-        text.moves.as_deref(),
-        Some(
-            "No moves are needed, because the current placement tolerates the same \
-             failures. The proposed one is better balanced and would move 2 of 3 VMs \
-             (10 GiB)."
-        )
-    );
-    assert_eq!(placement::moves(assessment.capacity_only()).len(), 2);
+    assert_eq!(more_vms(analysis.overview().unwrap()).result, text.text());
 }
 
 #[test]

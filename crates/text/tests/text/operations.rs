@@ -6,10 +6,11 @@ use headroom_model::model::{
 use headroom_model::settings::Effort;
 use headroom_model::units::ByteRate;
 use headroom_output::export::exported;
-use headroom_text::report::advice::{advice, topics};
+use headroom_text::report::advice::topics;
 use headroom_text::report::blocks::{Block, TextSection};
 use headroom_text::report::operations::TOPICS;
 use proptest::prelude::*;
+use test_support::advice::advice;
 
 use test_support::extreme_plans::extreme_plans;
 use test_support::simple::simple_plan;

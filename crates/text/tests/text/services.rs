@@ -6,8 +6,8 @@ use headroom_model::model::{
 };
 use headroom_model::settings::Effort;
 use headroom_output::export::markdown;
-use headroom_text::report::advice::advice;
 use headroom_text::report::summary::{Section, sections};
+use test_support::advice::advice;
 
 use test_support::simple::simple_plan;
 

@@ -5,10 +5,9 @@ use headroom_model::base::Status;
 use headroom_model::model::{
     CheckKind, FailureOrder, FailureUnit, PlatformId, Priority, ProbeVm, QuorumRule, Shed, Witness,
 };
-use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
-use headroom_output::report::{FailoverCapacity, Options};
-use headroom_text::report::{levels, placement, verdict};
+use headroom_output::report::FailoverCapacity;
+use headroom_text::report::verdict;
 
 use test_support::simple::{assessment, simple_plan};
 
@@ -22,7 +21,7 @@ fn cluster_without_headroom_is_tight_for_any_target() {
     for target in [0, 3] {
         plan.policy.tolerate = Some(target);
         let assessment = assessment(&plan);
-        assert_eq!(assessment.best_case.headroom.at_most, 0);
+        assert_eq!(assessment.best_placement.bound.at_most, 0);
         assert_eq!(verdict(assessment.capacity_only()).status, Status::Tight, "{target}");
     }
 }
@@ -39,12 +38,6 @@ fn cluster_without_protected_vms_is_not_safe() {
     let text = verdict(results.capacity_only());
     assert_eq!(text.headline, "No VM is protected by HA, so none restarts after a host failure.");
     assert_eq!(text.status, Status::Broken);
-    let placement = placement::placement(results.capacity_only()).sentence;
-    assert_eq!(
-        placement,
-        "The proposed placement fits all VMs, none of which needs to restart \
-         after a failure."
-    );
     // Quorum needs two of the three votes.
     plan.policy.quorum = Some(QuorumRule::Majority);
     plan.policy.witness = Some(Witness::None);
@@ -121,12 +114,7 @@ fn a_site_failure_without_storage_is_unconfirmed() {
     let text = verdict(results.capacity_only());
     assert_eq!(text.headline, text.summary.check(CheckKind::Storage).unwrap().finding);
     assert_eq!(text.summary.state(CheckKind::Storage), CheckState::Unconfirmed);
-    let levels = FailoverCapacity::by_capacity(
-        results.capacity_only(),
-        &Options::default(),
-        Effort::INTERACTIVE,
-    )
-    .levels;
+    let levels = FailoverCapacity::by_capacity(results.capacity_only()).levels;
     assert_eq!((levels[1].verdict, levels[1].data), ("survives", "not-told"));
 }
 
@@ -138,27 +126,6 @@ fn ha_check_names_unprotected_vms() {
     let text = verdict(results.capacity_only());
     let reason = text.summary.check(CheckKind::Ha).unwrap().reason();
     assert!(reason.contains("will not restart v1"), "{reason}");
-}
-
-/// Any two failures among the four hosts lose quorum, but only one of the six pairs leaves a VM
-/// without a host.
-#[test]
-fn level_reports_both_capacity_and_quorum_problems() {
-    let mut plan = simple_plan(&[64; 4], &[(8, 0), (8, 2)]);
-    plan.platform = PlatformId::Proxmox;
-    plan.policy.witness = Some(Witness::None);
-    plan.vms[0].possible_owners = vec!["h0".to_owned(), "h1".to_owned()];
-    let results = assessment(&plan);
-    let expected = "If 2 hosts fail, some VMs do not fit in 1 of 6 scenarios. The \
-     cluster may also lose quorum.";
-    let pairs = &results.levels[2];
-    assert_eq!(levels::sentence(results.capacity_only(), pairs), expected);
-    assert_eq!(levels::share(results.capacity_only(), pairs), "quorum lost");
-    assert_eq!(levels::chip(results.capacity_only(), pairs).counts, "");
-    assert_eq!(
-        levels::takeaway(results.capacity_only()),
-        format!("Capacity, quorum and storage tolerate 1 host failure. {expected}")
-    );
 }
 
 /// With a disk witness, three hosts tolerate two consecutive failures, but not two simultaneous

@@ -105,9 +105,9 @@ proptest! {
     fn any_plan_exports_with_safe_file_names(
         plan in prop_oneof![test_support::extreme_plans::extreme_plans(), strategies::clusters()],
     ) {
-        // The frontier is the slowest export, and one chart of a rolling update is enough here.
+        // One chart of a rolling update is enough here.
         let kinds = KINDS.iter().map(|(kind, _)| *kind);
-        for kind in kinds.filter(|kind| !["frontier", "drain"].contains(kind)) {
+        for kind in kinds.filter(|kind| *kind != "drain") {
             let file = exported(&plan, kind, Effort::INTERACTIVE);
             if ["plan", "report"].contains(&kind) {
                 prop_assert!(file.is_some());
@@ -275,19 +275,8 @@ fn names_cannot_inject_markdown_or_html() {
 
 /// The export kinds that produce an SVG chart, which is 960 pixels wide. `night` is the rolling
 /// update.
-const CHARTS: [&str; 11] = [
-    "hosts",
-    "levels",
-    "pairs",
-    "times",
-    "migration",
-    "night",
-    "drain",
-    "outage",
-    "year",
-    "frontier",
-    "rules",
-];
+const CHARTS: [&str; 10] =
+    ["hosts", "levels", "pairs", "times", "migration", "night", "drain", "outage", "year", "rules"];
 
 /// All numeric values of an attribute in an SVG document.
 fn attribute_values<'a>(text: &'a str, attribute: &str) -> Vec<f64> {

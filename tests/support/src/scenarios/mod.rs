@@ -54,12 +54,11 @@ fn answer_lines(plan: &Plan, assessment: &FullAssessment) -> Vec<String> {
     lines.push(format!(
         "best placement for k {}: {}",
         cluster.failures,
-        best_placement(cluster, &assessment.best_case.planned)
+        best_placement(cluster, &assessment.best_placement.planned)
     ));
-    let headroom = &assessment.best_case.headroom;
+    let headroom = &assessment.best_placement.bound;
     lines.push(format!(
-        "headroom: {}..{}{}{}",
-        headroom.at_least,
+        "more VMs: at most {}{}{}",
         headroom.at_most,
         if headroom.base_fits { "" } else { ", what is there does not fit" },
         headroom

@@ -169,7 +169,7 @@ fn scenarios_use_the_failure_target_and_unit() {
 }
 
 #[test]
-fn scheduler_overcommit_is_shown_alongside_the_best_case() {
+fn scheduler_overcommit_is_shown_alongside_the_best_placement() {
     let mut plan = cluster(
         PlatformId::Proxmox,
         &[(100, &[40]), (100, &[70]), (100, &[5, 5, 5]), (100, &[5, 5, 5])],

@@ -135,12 +135,7 @@ fn exercise_form(plan: &Plan, paths: &mut BTreeSet<String>) {
     }
     let probe = Some(ProbeVm { memory: Memory::from_gib(3), vcpus: 3 });
     let growth = Some(Percent::new(3));
-    for edit in [
-        Edit::SetProbe(probe),
-        Edit::SetSecondProbe(probe),
-        Edit::SetGrowth(growth),
-        Edit::ResolveNote(0),
-    ] {
+    for edit in [Edit::SetProbe(probe), Edit::SetGrowth(growth), Edit::ResolveNote(0)] {
         record_changes(plan, |plan| edit.apply(plan).is_ok(), paths);
     }
 }
@@ -228,6 +223,8 @@ fn every_field_of_a_document_can_be_edited() {
     // Only an import knows its date and its datacenter.
     schema_paths.remove("inventoryDate");
     schema_paths.remove("datacenter");
+    // Nothing reads the second size. A stored plan only keeps it.
+    schema_paths.retain(|field| !field.starts_with("secondProbe."));
     // Edits record these themselves.
     schema_paths.retain(|field| !field.starts_with("edited"));
     // An assumption ends with an edit of its field.

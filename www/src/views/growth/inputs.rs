@@ -1,4 +1,4 @@
-//! The inputs of the headroom and the forecast: two VM sizes and the monthly growth.
+//! The inputs of the headroom and the forecast: a VM size and the monthly growth.
 
 use headroom_model::base::form_text::{MemoryOwner, ambiguous_memory_warning};
 use headroom_model::model::{Plan, ProbeVm};
@@ -18,7 +18,6 @@ const MAX_SLIDER_PERCENT: u64 = 20;
 struct GrowthValues {
     /// The VM size in which headroom is counted.
     size: ProbeVm,
-    second_size: Option<ProbeVm>,
     growth: Option<Percent>,
 }
 
@@ -26,8 +25,6 @@ struct GrowthValues {
 enum GrowthInput {
     Memory,
     Vcpus,
-    SecondMemory,
-    SecondVcpus,
     Growth,
 }
 
@@ -37,8 +34,6 @@ impl GrowthInput {
         match self {
             GrowthInput::Memory => ("growth-memory", "Memory", "VM size: memory"),
             GrowthInput::Vcpus => ("growth-vcpus", "vCPUs", "VM size: vCPUs"),
-            GrowthInput::SecondMemory => ("growth-second-memory", "Memory", "Second size: memory"),
-            GrowthInput::SecondVcpus => ("growth-second-vcpus", "vCPUs", "Second size: vCPUs"),
             GrowthInput::Growth => {
                 ("growth-rate", "Percent of VMs", "Monthly growth, in percent of VMs")
             }
@@ -52,14 +47,9 @@ impl GrowthValues {
         let is_empty = text.trim().is_empty();
         Ok(match input {
             GrowthInput::Memory | GrowthInput::Vcpus if is_empty => Edit::SetProbe(None),
-            GrowthInput::SecondMemory | GrowthInput::SecondVcpus if is_empty => {
-                Edit::SetSecondProbe(None)
-            }
             GrowthInput::Growth if is_empty => Edit::SetGrowth(None),
-            GrowthInput::Memory | GrowthInput::SecondMemory => {
-                self.resize(input, memory_patch(text)?)
-            }
-            GrowthInput::Vcpus | GrowthInput::SecondVcpus => self.resize(input, vcpus_patch(text)?),
+            GrowthInput::Memory => self.resize(memory_patch(text)?),
+            GrowthInput::Vcpus => self.resize(vcpus_patch(text)?),
             GrowthInput::Growth => {
                 let growth = parse_percent(text).map_err(|error| error.to_string())?;
                 Edit::SetGrowth(Some(growth))
@@ -67,29 +57,17 @@ impl GrowthValues {
         })
     }
 
-    /// The edit that changes the VM size to which `input` belongs.
-    fn resize(self, input: GrowthInput, patch: Patch<ProbeVm>) -> Edit {
+    /// The edit that changes the VM size.
+    fn resize(self, patch: Patch<ProbeVm>) -> Edit {
         Edit::Patch(Patch::new(move |plan: &mut Plan| {
-            let first = plan.probe.unwrap_or(self.size);
-            let size = match input {
-                GrowthInput::SecondMemory | GrowthInput::SecondVcpus => &mut plan.second_probe,
-                _ => &mut plan.probe,
-            };
-            patch.apply(size.get_or_insert(first));
+            patch.apply(plan.probe.get_or_insert(self.size));
         }))
     }
 
     fn text(self, input: GrowthInput) -> String {
-        let second_size = self.second_size;
         match input {
             GrowthInput::Memory => self.size.memory.exact(),
             GrowthInput::Vcpus => self.size.vcpus.to_string(),
-            GrowthInput::SecondMemory => {
-                second_size.map_or_else(String::new, |size| size.memory.exact())
-            }
-            GrowthInput::SecondVcpus => {
-                second_size.map_or_else(String::new, |size| size.vcpus.to_string())
-            }
             GrowthInput::Growth => self.growth.map_or_else(String::new, Percent::exact),
         }
     }
@@ -100,7 +78,6 @@ impl GrowthValues {
 pub enum InputGroup {
     Size,
     Growth,
-    SecondSize,
 }
 
 /// A group of inputs. `default_size` applies if the plan specifies no VM size.
@@ -110,11 +87,8 @@ pub fn fields(
     default_size: ProbeVm,
     dispatch: &Callback<Action>,
 ) -> Html {
-    let values = GrowthValues {
-        size: plan.probe.unwrap_or(default_size),
-        second_size: plan.second_probe,
-        growth: plan.growth_per_month,
-    };
+    let values =
+        GrowthValues { size: plan.probe.unwrap_or(default_size), growth: plan.growth_per_month };
     let field =
         |input: GrowthInput| html! { <TextField {input} {values} dispatch={dispatch.clone()} /> };
     let default_hint = |is_set: bool, default: &str, reset: Edit| {
@@ -143,16 +117,6 @@ pub fn fields(
             slider(values, dispatch),
             default_hint(values.growth.is_some(), "no forecast", Edit::SetGrowth(None)),
         ),
-        InputGroup::SecondSize => (
-            "Second size",
-            GrowthInput::SecondMemory,
-            field(GrowthInput::SecondVcpus),
-            default_hint(
-                values.second_size.is_some(),
-                "the next most frequent size",
-                Edit::SetSecondProbe(None),
-            ),
-        ),
     };
     html! {
         <fieldset class="growth-inputs"><legend class="label">{ legend }</legend>{ field(first) }{ second }{ default_hint }</fieldset>
@@ -177,7 +141,6 @@ fn TextField(props: &TextFieldProps) -> Html {
         let (draft, error) = (draft.setter(), error.setter());
         let group_values = match input {
             GrowthInput::Memory | GrowthInput::Vcpus => (Some(values.size), None),
-            GrowthInput::SecondMemory | GrowthInput::SecondVcpus => (values.second_size, None),
             GrowthInput::Growth => (None, values.growth),
         };
         use_effect_with(group_values, move |_| {
@@ -201,8 +164,7 @@ fn TextField(props: &TextFieldProps) -> Html {
             let text = event.target_unchecked_into::<HtmlInputElement>().value();
             match values.parse(input, &text) {
                 Ok(edit) => {
-                    let is_memory =
-                        matches!(input, GrowthInput::Memory | GrowthInput::SecondMemory);
+                    let is_memory = input == GrowthInput::Memory;
                     warning.set(
                         ambiguous_memory_warning(&text, MemoryOwner::Vm).filter(|_| is_memory),
                     );

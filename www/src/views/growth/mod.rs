@@ -33,14 +33,14 @@ pub fn forecast(page: Page<'_>, answers: &ReportAnswers) -> Html {
         <CollapsibleCard id="forecast" title="When will it be full?" {subtitle} open={has_rate}>
             { fields(InputGroup::Growth) }
             if has_rate {
-                <Topic topic="growth" title="Capacity forecast" subtitle="The chart shows the best case, in which VMs can move." layout={TopicLayout::Compact} />
+                <Topic topic="growth" title="Capacity forecast" layout={TopicLayout::Compact} />
             }
         </CollapsibleCard>
     };
     with_preview_buttons(page, advice)
 }
 
-/// The hosts that a plan needs if it has VMs but no host in service.
+/// The sizing of a plan that has VMs but no host in service.
 pub fn without_hosts(page: Page<'_>) -> Html {
     let plan = page.model.plan();
     let is_in_service = |host: &HostGroup| host.count > 0 && host.state == HostState::InService;
@@ -49,7 +49,7 @@ pub fn without_hosts(page: Page<'_>) -> Html {
     }
     let actions =
         html! { <span class="no-print">{ page.link("size", html! { "Size new hosts" }) }</span> };
-    html! { <Topic topic="hosts" title="Hosts needed" {actions} /> }
+    html! { <Topic topic="needed" title="Hosts needed" {actions} /> }
 }
 
 /// Renders how many more VMs fit in the chosen plan.
@@ -111,33 +111,22 @@ struct BeyondHeadroomProps {
     is_open: bool,
 }
 
-/// The ways to raise the headroom, and the best case by capacity.
+/// The ways to raise the headroom.
 #[component]
 fn BeyondHeadroom(props: &BeyondHeadroomProps) -> Html {
     let request = use_request(FindMoreHeadroom);
-    let Some(Some(more)) = request.value.as_deref() else {
+    let Some(ways) = request.value.as_deref() else {
         return html! { <div class={request.classes()}>{ request.status_line() }</div> };
     };
     html! {
         <div class={classes!("with-progress", request.classes())}>
-            if !more.ways.is_empty() {
+            if !ways.is_empty() {
                 <details class="more-headroom" open={props.is_open}>
                     <summary>{ "Ways to add more" }</summary>
-                    { blocks(&more.ways) }
+                    { blocks(ways) }
                 </details>
             }
-            <details class="best-headroom">
-                <summary>{ "Best case, by capacity alone" }</summary>
-                <p class="soft">{ &more.best_case.sentence }</p>
-                { for more.best_case.limit.iter().map(|limit| html! { <p class="remark soft">{ limit }</p> }) }
-                { blocks(&more.proof) }
-            </details>
             { request.status_line() }
         </div>
     }
-}
-
-/// The inputs of the report's appendix on two VM sizes.
-pub fn second_size(page: Page<'_>, answers: &ReportAnswers) -> Html {
-    fields(InputGroup::SecondSize, page.model.plan(), answers.probe_vm, page.dispatch)
 }

@@ -41,7 +41,7 @@ pub(super) fn blocking_rules(baseline: Baseline) -> Vec<VmRule> {
     let mut rules =
         Vec::from_iter(exhausted.into_iter().map(|(name, _)| VmRule::AntiAffinity(name)));
     if rules.is_empty() {
-        let blame = &assessment.best_case.blocking_rules;
+        let blame = &assessment.best_placement.blocking_rules;
         rules.extend(blame.rules.iter().take(if blame.together { usize::MAX } else { 1 }).cloned());
     }
     rules

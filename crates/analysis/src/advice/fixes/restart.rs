@@ -259,7 +259,7 @@ pub(super) fn can_automate_drs(baseline: Baseline) -> bool {
     let Baseline { plan, assessment, .. } = baseline;
     plan.platform.is_same_product(PlatformId::Vsphere8)
         && assessment.cluster.after_failure != AfterFailure::Rearrange
-        && !matches!(assessment.best_case.planned, Answer::Impossible(_))
+        && !matches!(assessment.best_placement.planned, Answer::Impossible(_))
 }
 
 /// The action that lets DRS rearrange the VMs after a failover.

@@ -22,7 +22,7 @@ use std::cell::LazyCell;
 
 use super::super::growth::{grown, growth};
 use super::super::host_classes::most_common_host;
-use super::super::hosts::{ClassPurchase, Purchases, purchases_by_class};
+use super::super::hosts::{ClassPurchase, Purchases, purchases};
 use super::super::moves::moves_towards;
 use super::super::recommendation::Baseline;
 use super::super::recommendation::{Assessed, Change};
@@ -282,7 +282,7 @@ impl StepSearch<'_> {
     /// Tries to drop the rules that block a placement, as a last resort.
     fn try_dropping_rules(&mut self) {
         let assessment = &self.current.assessment;
-        for blame in [&assessment.blame_for_loss, &assessment.best_case.blocking_rules] {
+        for blame in [&assessment.blame_for_loss, &assessment.best_placement.blocking_rules] {
             let removals: Vec<Fix> = blame.rules.iter().cloned().map(Fix::Lift).collect();
             // Drop the rules one at a time, unless only dropping all of them helps.
             let size = if blame.together { removals.len() } else { 1 };
@@ -381,7 +381,7 @@ impl StepSearch<'_> {
         // From here on, the target is the failure of one site.
         let mut steps = steps_before_purchase(&plan, &assessment, 1, None);
         plan = plan_after(&plan, &steps);
-        let Some(purchases) = purchases_by_class(&plan, 1, effort) else {
+        let Some(purchases) = purchases(&plan, 1, effort) else {
             return;
         };
         if let Some(bought) = purchase_options(&purchases).into_iter().next().map(Fix::Buy) {
@@ -469,11 +469,11 @@ impl StepSearch<'_> {
         }
     }
 
-    /// Offers `prior_steps` followed by a purchase, once for each option under “Hosts to buy”.
+    /// Offers `prior_steps` followed by a purchase, once for each of the [`purchase_options`].
     fn try_purchase_after(&mut self, prior_steps: Vec<Fix>, failures: u32) {
         let options = match self.shared.filter(|_| prior_steps.is_empty()) {
             Some(shared) => budget::trial(|| shared.purchases(self.plan, failures, self.effort))
-                .map_or_else(Vec::new, |result| purchase_options(&result.purchases)),
+                .map_or_else(Vec::new, |purchases| purchase_options(&purchases)),
             None => {
                 find_purchase_options(&plan_after(self.plan, &prior_steps), failures, self.effort)
             }
@@ -574,7 +574,7 @@ fn separate_service_nodes(plan: &Plan, assessment: &Assessment) -> Option<Fix> {
 
 /// Searches for the [`purchase_options`] that survive these failures.
 fn find_purchase_options(plan: &Plan, failures: u32, effort: Effort) -> Vec<Vec<HostPurchase>> {
-    purchases_by_class(plan, failures, effort)
+    purchases(plan, failures, effort)
         .map_or_else(Vec::new, |purchases| purchase_options(&purchases))
 }
 

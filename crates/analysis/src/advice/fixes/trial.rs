@@ -9,6 +9,7 @@ use std::iter::{once, once_with};
 use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::cpu::lacks_cores;
 use headroom_assess::assess::checks::{CheckState, SummaryStatus};
+use headroom_assess::assess::headroom::max_spare_kib;
 use headroom_model::model::{AfterFailure, CheckKind, Plan, Scheduler};
 use headroom_model::settings::Effort;
 use headroom_solver::cluster::{Cluster, Dimension};
@@ -31,7 +32,6 @@ use super::restart::{self, Method};
 use super::search::{Goal, quorum_and_storage_steps, return_to_service};
 use super::{more_vms, sacrifice, tied_vms};
 use crate::capacity::memory_sum::MemorySum;
-use crate::capacity::utilization::Utilization;
 
 /// The free changes that may follow new hardware.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -242,8 +242,7 @@ pub(super) fn with_free_fix(plan: &Plan, effort: Effort) -> Option<Option<Action
 
 /// Whether the protected VMs fit by the sum of memory.
 pub(super) fn fits_by_sum(cluster: &Cluster) -> bool {
-    let sum = Utilization::new(cluster);
-    sum.needed_kib <= sum.available_kib
+    max_spare_kib(cluster, cluster.failures) >= 0
 }
 
 /// Whether one more typical VM fits. While a check is unconfirmed, only the memory sum can show that.

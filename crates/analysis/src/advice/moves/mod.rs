@@ -13,7 +13,7 @@
 //! Invariant: the ordered steps pass the independent audit, and are called the fewest only if their
 //! number equals a proved lower bound.
 //!
-//! The search has layers. `fewest_moves` handles soft affinity and unreachable failure targets,
+//! The search has layers. `fewest_moves` handles soft affinity,
 //! `moves_to_survive` split affinity groups, and `moves_keeping_spread` the spread over fault
 //! domains. Each calls the next, possibly again with a modified cluster, down to `search_moves`.
 
@@ -91,9 +91,6 @@ pub struct Moves {
     pub proof: Proof,
     /// The total time of the steps in sequence, excluding those of unknown duration.
     pub total: Duration,
-    /// The proof that no placement survives the failures to tolerate, if there is one. The moves
-    /// then only make the placement legal.
-    pub refuted: Option<Refutation>,
 }
 
 impl Moves {
@@ -150,8 +147,7 @@ impl Moves {
     }
 }
 
-/// Finds the moves from the current placement to one that survives the cluster's failures. If there
-/// is no such placement, finds the moves to a legal one.
+/// Finds the moves from the current placement to one that survives the cluster's failures.
 ///
 /// `planned` is the best known placement, and `times` has an entry for each VM group. Members of an
 /// affinity group that currently run on different hosts count as separate units.
@@ -162,21 +158,7 @@ pub fn fewest_moves(
     effort: Effort,
 ) -> Advice {
     let advice = moves_to_survive(cluster, planned, times, effort);
-    let advice = keeping_soft_affinity(cluster, advice, times, effort);
-    let Advice::Impossible(refutation) = &advice else {
-        return advice;
-    };
-    if cluster.failures == 0 || refutation.is_without_failure() {
-        return advice;
-    }
-    // A unit on an unavailable or overloaded host must leave, whatever fails later.
-    let mut without_failures = cluster.clone();
-    without_failures.failures = 0;
-    let planned = placement::plan(&without_failures, 0, effort);
-    match moves_to_survive(&without_failures, &planned, times, effort) {
-        Advice::Moves(moves) => Advice::Moves(Moves { refuted: Some(refutation.clone()), ..moves }),
-        _ => advice,
-    }
+    keeping_soft_affinity(cluster, advice, times, effort)
 }
 
 /// Replaces moves that break a soft affinity rule with moves that do not, if there are any. The
@@ -523,6 +505,5 @@ fn timed_moves(
         steps,
         at_least,
         proof,
-        refuted: None,
     }
 }

@@ -4,7 +4,7 @@
 //! evaluates the unchanged plan and `then` the plan after an action.
 
 use headroom_analysis::advice::fixes::{Action, Deficiency, Fix, RecommendedActions};
-use headroom_analysis::advice::purchases;
+use headroom_analysis::advice::hosts::purchases;
 use headroom_model::model::{
     FailureUnit, HostGroup, HostState, Plan, PlatformId, Protection, Service, StorageKind,
     Takeover, VmGroup, Witness, WitnessPlace,

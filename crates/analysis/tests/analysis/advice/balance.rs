@@ -5,7 +5,7 @@ use headroom_analysis::analysis::Analysis;
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
 use headroom_model::units::CpuRatio;
-use headroom_text::report::advice::advice;
+use test_support::advice::advice;
 
 use test_support::simple::simple_plan;
 use test_support::wording;

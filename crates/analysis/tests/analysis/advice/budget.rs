@@ -1,13 +1,13 @@
 //! The nested searches of an analysis share one step budget.
 
-use headroom_analysis::advice::frontier::frontier;
+use headroom_analysis::advice::growth;
 use headroom_analysis::advice::recommendation::Change;
 use headroom_analysis::analysis::Analysis;
 use headroom_model::model::{
     AfterFailure, HostGroup, Plan, PlatformId, SearchBudget, VmGroup, VmOverhead,
 };
 use headroom_model::settings::Effort;
-use headroom_model::units::Memory;
+use headroom_model::units::{Memory, Percent};
 use headroom_solver::packing::budget;
 use headroom_text::report::advice::{describe, topics};
 use test_support::oracle::cases;
@@ -47,7 +47,7 @@ fn every_analysis_stays_within_its_budget() {
             assert!(usage.len() >= 6, "{usage:?}");
             for (name, usage) in usage {
                 let limit = match name {
-                    "assessment" | "levels" | "best_case" => budget::verdict_limit(effort),
+                    "assessment" | "levels" | "best_placement" => budget::verdict_limit(effort),
                     _ => budget::limit(effort),
                 };
                 assert!(
@@ -61,29 +61,24 @@ fn every_analysis_stays_within_its_budget() {
     assert!(seeds.count() < 4 || steps > 0);
 }
 
-/// Each point of the frontier as `(first, at_least, at_most)`, and the steps taken under this
-/// limit.
-fn bounds(plan: &Plan, limit: u64) -> (Vec<(u32, u32, u32)>, u64) {
-    let (result, usage) = budget::separate(limit, || frontier(plan, Effort::QUICK).unwrap());
-    let points = result.points.iter();
-    let points = points.map(|point| (point.first, point.at_least, point.at_most));
-    (points.collect(), usage.steps)
+/// The last month that fits and the first that does not, and the steps taken under this limit.
+fn bounds(plan: &Plan, limit: u64) -> ((Option<u32>, u32), u64) {
+    let (result, usage) = budget::separate(limit, || growth(plan, Effort::QUICK).unwrap());
+    let [below, above] = [result.months.below, result.months.above].map(|end| Some(end?.number));
+    ((below, above.unwrap_or(u32::MAX)), usage.steps)
 }
 
 #[test]
 fn exhausted_budget_gives_consistent_bounds() {
     const SMALL_LIMIT: u64 = 2_000;
     let mut limited_cases = 0;
-    for seed in test_support::oracle::rotating(16) {
+    for seed in 0..16 {
         let mut plan = valid_plan(seed);
         plan.policy.after_failure = Some(AfterFailure::Rearrange);
+        plan.growth_per_month = Some(Percent::new(20));
         let ((full, needed), (truncated, _)) = (bounds(&plan, 200_000), bounds(&plan, SMALL_LIMIT));
         limited_cases += u32::from(needed > SMALL_LIMIT);
-        for (first, at_least, at_most) in truncated {
-            for (_, full_at_least, full_at_most) in full.iter().filter(|point| point.0 == first) {
-                assert!(at_least <= *full_at_most && *full_at_least <= at_most, "seed {seed}");
-            }
-        }
+        assert!(truncated.0 < Some(full.1) && full.0 < Some(truncated.1), "seed {seed}");
     }
     assert!(limited_cases > 0);
 }

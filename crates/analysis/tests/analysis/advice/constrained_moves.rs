@@ -1,12 +1,10 @@
-//! Moves when no placement survives, and moves that keep VMs in their site.
+//! Moves that keep VMs in their site.
 
 use headroom_analysis::advice::moves::{Advice, Moves, fewest_moves};
-use headroom_model::base::Status;
-use headroom_model::model::{HostState, Plan};
+use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
 use headroom_solver::placement;
-use headroom_text::report::advice::advice;
-use headroom_text::report::moves::moves as describe_moves;
+use test_support::advice::advice;
 
 use crate::advice::EFFORT;
 use test_support::full::FullAssessment;
@@ -15,7 +13,7 @@ use test_support::wording;
 
 fn moves(plan: &Plan) -> (FullAssessment, Moves) {
     let assessment = assessment(plan);
-    let (planned, times) = (&assessment.best_case.planned, &assessment.migration);
+    let (planned, times) = (&assessment.best_placement.planned, &assessment.migration);
     match fewest_moves(&assessment.cluster, planned, times, Effort::THOROUGH) {
         Advice::Moves(moves) => (assessment, moves),
         other => panic!("{other:?}"),
@@ -37,20 +35,6 @@ fn anti_affinity_pairs_stay_in_separate_sites() {
     let (assessment, moves) = moves(&plan);
     let colocated = placement::joined(&assessment.cluster, &moves.leads_to(&assessment.cluster));
     assert!(colocated.is_empty(), "{:?}", moves.steps);
-}
-
-/// 22 GiB of VMs on two hosts of 16 GiB tolerate no failure, but the host in maintenance can still
-/// be drained.
-#[test]
-fn drains_maintenance_host_even_if_no_failure_is_tolerated() {
-    let _wording = wording::snapshot!();
-    let mut plan = simple_plan(&[16; 3], &[(14, 0), (4, 1), (4, 2)]);
-    plan.hosts[2].state = HostState::Maintenance;
-    let (assessment, moves) = moves(&plan);
-    assert!(moves.steps.len() == 1 && moves.refuted.is_some());
-    let text = describe_moves(&assessment.cluster, &Advice::Moves(moves));
-    assert_eq!(text.status, Status::Broken);
-    wording::record(&text.headline);
 }
 
 /// With two large and two small VMs, any host may fail if one is kept empty. An even spread is

@@ -1,14 +1,13 @@
 //! Hosts to buy, with fault domains and quorum.
 
 use headroom_analysis::advice::fixes::Fix;
-use headroom_analysis::advice::purchases;
+use headroom_analysis::advice::hosts::purchases;
 use headroom_model::model::{
     Disk, FailureUnit, Plan, PlatformId, Pool, StorageKind, VmGroup, Witness, WitnessPlace,
 };
 use headroom_model::settings::Effort;
 use headroom_model::units::{DiskSpace, Memory};
 use headroom_solver::placement::Answer;
-use headroom_text::report::advice::advice;
 use test_support::advice::next_actions;
 
 use test_support::advice::fixes_of;
@@ -40,11 +39,6 @@ fn buys_hosts_for_undersized_fault_domains() {
     let mut plan = sites(PlatformId::Vsphere8, &[1, 1]);
     plan.vms = vec![VmGroup { count: 6, ..VmGroup::new("vm", Memory::from_gib(16), 1) }];
     assert_eq!(purchase_bounds(&plan), (Some(1), Some(2), vec![domain(0, 1), domain(1, 1)]));
-    let text = advice(&plan, "hosts", Effort::THOROUGH).unwrap();
-    wording::check(&text.headline, &["2", "64 GiB", "16", "site0", "site1"]);
-    // One new host of any size is not enough, because the other site must also run all VMs alone.
-    let smallest = purchases(&plan, 1, Effort::THOROUGH).unwrap().smallest;
-    assert!(smallest.unwrap().is_impossible());
     // The second site has two already.
     let mut larger_second_site = plan.clone();
     larger_second_site.hosts.push(headroom_model::model::HostGroup {
@@ -153,12 +147,9 @@ fn the_pool_that_fails_with_a_site_is_named() {
 
 #[test]
 fn buys_a_host_for_quorum() {
-    let _wording = wording::snapshot!();
     // Capacity is sufficient, but quorum needs a third vote.
     let plan = lightly_loaded(PlatformId::Proxmox, 2);
     assert_eq!(purchase_bounds(&plan), (Some(0), Some(1), Vec::new()));
-    let text = advice(&plan, "hosts", Effort::THOROUGH).unwrap();
-    wording::record_advice(&text);
 }
 
 /// Nine VMs fill three hosts. Two more in two of three racks are enough, or a single one in a fourth.

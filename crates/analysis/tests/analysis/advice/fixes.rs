@@ -9,10 +9,7 @@ use headroom_model::model::{
 };
 use headroom_model::settings::Effort;
 use headroom_model::units::{CpuRatio, Memory, Percent};
-use headroom_text::report::advice::advice;
-use test_support::advice::fixes_of;
-use test_support::advice::hosts_off;
-use test_support::advice::next_actions;
+use test_support::advice::{advice, fixes_of, hosts_off, next_actions};
 use test_support::simple::simple_plan;
 use test_support::wording;
 

@@ -1,13 +1,13 @@
 //! The capacity forecast.
 
 use headroom_analysis::advice::BracketEnd;
-use headroom_analysis::advice::growth::{added_vms, grown, growth, growth_alternatives};
+use headroom_analysis::advice::growth::{added_vms, grown, growth};
 use headroom_model::model::{
     AfterFailure, PlatformId, Priority, SearchBudget, StorageKind, Witness,
 };
 use headroom_model::settings::Effort;
 use headroom_model::units::Percent;
-use headroom_text::report::advice::advice;
+use test_support::advice::advice;
 
 use crate::advice::{EFFORT, verified_bounds};
 use test_support::simple::simple_plan;
@@ -94,10 +94,8 @@ fn no_month_is_safe_if_quorum_or_storage_is_lost() {
         plan.storage.kind = Some(storage);
         plan.growth_per_month = Some(Percent::new(10));
         assert!(growth(&plan, EFFORT).unwrap().months.below.is_some());
-        let alternatives = growth_alternatives(&plan, 1, EFFORT).unwrap().failures;
-        assert!(alternatives[0].months.below.is_some());
-        assert_eq!(verified_bounds(&alternatives[1].months, 2), (None, Some(0)));
         plan.policy.tolerate = Some(2);
+        assert_eq!(verified_bounds(&growth(&plan, EFFORT).unwrap().months, 2), (None, Some(0)));
         wording::record_advice(&advice(&plan, "growth", EFFORT).unwrap());
     }
 }

@@ -1,16 +1,16 @@
 //! The cheapest mix of host classes, compared with exhaustive search.
 
-use headroom_analysis::advice::hosts_to_buy;
+use headroom_analysis::advice::hosts::{Purchases, purchases};
 use headroom_model::model::{HostGroup, Plan};
 use headroom_model::settings::Effort;
 
 use test_support::oracle::Random;
 use test_support::simple::simple_plan;
 
-/// A plan with `vm_count` VMs of 16 GiB and no hosts yet. Each class that can be bought is (memory
-/// in GiB, price per host).
+/// A plan with `vm_count` VMs of 16 GiB and one host that is too small for any. Each class that can
+/// be bought is (memory in GiB, price per host).
 fn plan_with_priced_classes(vm_count: usize, classes: &[(u64, u32)]) -> Plan {
-    let sizes: Vec<u64> = classes.iter().map(|(gib, _)| *gib).collect();
+    let sizes: Vec<u64> = classes.iter().map(|(gib, _)| *gib).chain([8]).collect();
     let mut plan = simple_plan(&sizes, &[(16, 0)]);
     plan.vms[0].count = vm_count as u32;
     plan.vms[0].current_hosts.clear();
@@ -19,6 +19,11 @@ fn plan_with_priced_classes(vm_count: usize, classes: &[(u64, u32)]) -> Plan {
         (host.count, host.price) = (0, Some(*price));
     }
     plan
+}
+
+/// The purchases for no failure and for one.
+fn hosts_to_buy(plan: &Plan) -> [Purchases; 2] {
+    [0, 1].map(|failures| purchases(plan, failures, Effort::THOROUGH).unwrap())
 }
 
 #[test]
@@ -32,11 +37,11 @@ fn mix_of_two_classes_can_be_cheaper_than_one_class() {
             .iter()
             .all(|problem| problem.code.0 != 1005)
     );
-    let purchases = hosts_to_buy(&plan, Effort::THOROUGH);
+    let purchases = hosts_to_buy(&plan);
     let mix = purchases[0].cheapest.as_ref().unwrap();
     let hosts: Vec<(u32, u32)> =
         mix.hosts.iter().map(|(template, hosts)| (template.price.unwrap(), *hosts)).collect();
-    assert_eq!((mix.price, &hosts[..], mix.is_cheapest), (23, &[(9, 2), (5, 1)][..], true));
+    assert_eq!((mix.price, &hosts[..]), (23, &[(9, 2), (5, 1)][..]));
     // To tolerate one failure, six small hosts cost 30. Three large hosts plus a small one would
     // cost 32.
     let mix = purchases[1].cheapest.as_ref().unwrap();
@@ -44,21 +49,7 @@ fn mix_of_two_classes_can_be_cheaper_than_one_class() {
     // No mix is calculated once one of the two classes has no price.
     let mut plan = plan;
     plan.hosts[0].price = None;
-    assert_eq!(hosts_to_buy(&plan, Effort::THOROUGH)[0].cheapest, None);
-}
-
-#[test]
-fn mix_is_proved_cheapest_only_if_every_priced_class_is_compared() {
-    let cheapest = |classes: &[(u64, u32)]| {
-        let purchases = hosts_to_buy(&plan_with_priced_classes(16, classes), Effort::THOROUGH);
-        let mix = purchases[0].cheapest.as_ref().unwrap();
-        (mix.price, mix.is_cheapest)
-    };
-    let mut classes = vec![(256, 90), (192, 80), (128, 70), (96, 60), (64, 1)];
-    assert_eq!(cheapest(&classes), (4, true));
-    // Only the six largest classes are evaluated, which now excludes the cheap one.
-    classes.extend([(320, 100), (384, 110)]);
-    assert_eq!(cheapest(&classes), (90, false));
+    assert_eq!(hosts_to_buy(&plan)[0].cheapest, None);
 }
 
 /// All VMs have the same size, so capacity is a VM count per host, and the worst failure is that of
@@ -73,12 +64,16 @@ fn cheapest_mix_matches_exhaustive_search() {
             .collect();
         let vm_count = 5 + random.below(30) as usize;
         let plan = plan_with_priced_classes(vm_count, &classes);
-        for purchase in hosts_to_buy(&plan, Effort::THOROUGH) {
+        for purchase in hosts_to_buy(&plan) {
             let Some(mix) = &purchase.cheapest else {
                 continue;
             };
-            let classes: Vec<&HostGroup> =
-                purchase.classes.iter().map(|class| &class.like).collect();
+            let classes: Vec<&HostGroup> = purchase
+                .classes
+                .iter()
+                .map(|class| &class.like)
+                .filter(|host| host.price.is_some())
+                .collect();
             let vms_per_host = |template: &HostGroup| template.memory.kib() / (16 << 20);
             // `hosts` contains (class index, host count) pairs.
             let is_enough = |hosts: &[(usize, u32)]| {
@@ -106,7 +101,6 @@ fn cheapest_mix_matches_exhaustive_search() {
                     }
                 }
             }
-            assert!(mix.is_cheapest, "seed {seed}: {mix:?}");
             assert_eq!(mix.price, min_price, "seed {seed}: {mix:?}");
             compared += 1;
         }

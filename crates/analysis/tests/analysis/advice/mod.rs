@@ -7,7 +7,6 @@ mod change;
 mod constrained_moves;
 mod domains;
 mod fixes;
-mod frontier;
 mod growth;
 mod headroom_steps;
 mod host_mix;
@@ -17,17 +16,17 @@ mod power_off;
 mod promises;
 mod properties;
 mod setting_changes;
-mod smallest_host;
 mod spare_value;
 mod start;
 
-use headroom_analysis::advice::{Bracket, BracketEnd, Purchases, Trial, purchases};
+use headroom_analysis::advice::hosts::purchases;
+use headroom_analysis::advice::{Bracket, BracketEnd, Trial};
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
 use headroom_solver::audit;
 use headroom_solver::placement::Answer;
 use headroom_solver::survival::{self, Health, PlacementState, Verdict};
-use test_support::advice::{EFFORT, set_two_probe_sizes};
+use test_support::advice::EFFORT;
 use test_support::oracle::cases;
 use test_support::replay::{self, Check};
 
@@ -70,9 +69,8 @@ fn verified_bounds(bracket: &Bracket, failures: u32) -> (Option<u32>, Option<u32
 
 /// Asserts the number of hosts to buy, as `(largest insufficient, smallest sufficient)`.
 #[track_caller]
-fn check_hosts(plan: &Plan, failures: u32, expect: (Option<u32>, Option<u32>)) -> Purchases {
+fn check_hosts(plan: &Plan, failures: u32, expect: (Option<u32>, Option<u32>)) {
     let advice = purchases(plan, failures, Effort::THOROUGH).unwrap();
     assert_eq!(advice.classes.len(), 1);
     assert_eq!(verified_bounds(&advice.classes[0].hosts, failures), expect);
-    advice
 }

@@ -7,7 +7,6 @@
 use headroom_analysis::advice::moves::{
     Advice, MoveMethod, Moves, Proof, fewest_moves, moves_towards,
 };
-use headroom_model::base::Status;
 use headroom_model::model::{
     HostGroup, HostState, PlacementRule, Plan, PlatformId, RuleKind, VmGroup, VmOverhead,
 };
@@ -16,7 +15,6 @@ use headroom_model::units::{CpuRatio, Memory};
 use headroom_solver::audit;
 use headroom_solver::cluster::{HostIndex, Placement};
 use headroom_text::report;
-use headroom_text::report::moves::MovesText;
 
 use test_support::full::{FullAssessment, assess_fully};
 use test_support::oracle::{Case, Oracle, Random};
@@ -29,7 +27,7 @@ fn assessment(plan: &Plan) -> FullAssessment {
 fn advice(plan: &Plan) -> Advice {
     let assessment = assessment(plan);
     let times = &assessment.migration;
-    fewest_moves(&assessment.cluster, &assessment.best_case.planned, times, Effort::THOROUGH)
+    fewest_moves(&assessment.cluster, &assessment.best_placement.planned, times, Effort::THOROUGH)
 }
 
 fn moves(plan: &Plan) -> Moves {
@@ -190,29 +188,15 @@ fn reports_deadlocked_moves_as_stuck() {
     assert!(!moves.are_fewest());
 }
 
-fn moves_text(plan: &Plan) -> MovesText {
-    report::moves::moves(&assessment(plan).cluster, &advice(plan))
-}
-
 #[test]
-fn report_describes_each_result() {
+fn report_describes_the_moves() {
     let _wording = wording::snapshot!();
-    let safe = moves_text(&plan_with_hosts(&[(8, &[4]), (8, &[4])]));
-    assert_eq!(safe.status, Status::Ok);
-    wording::record(&safe.headline);
-    let two_moves =
-        moves_text(&plan_with_hosts(&[(16, &[12]), (16, &[2, 2, 2, 2]), (16, &[2, 2, 2, 2])]));
-    wording::check(&two_moves.headline, &["2"]);
+    let plan = plan_with_hosts(&[(16, &[12]), (16, &[2, 2, 2, 2]), (16, &[2, 2, 2, 2])]);
+    let two_moves = report::moves::moves(&assessment(&plan).cluster, &moves(&plan));
     wording::check(&two_moves.why.unwrap(), &["v0-0x", "2"]);
     wording::record(&two_moves.times.unwrap());
     assert_eq!(two_moves.notes, Vec::<String>::new());
     assert_eq!((two_moves.rows.len(), two_moves.rows[1].step.as_str()), (2, "2"));
-    let impossible = moves_text(&plan_with_hosts(&[(8, &[5]), (8, &[5])]));
-    assert_eq!(impossible.status, Status::Broken);
-    wording::record(&impossible.headline);
-    let mut unknown_placement = plan_with_hosts(&[(8, &[4, 2]), (8, &[4])]);
-    unknown_placement.vms[1].current_hosts.clear();
-    wording::check(&moves_text(&unknown_placement).headline, &["3"]);
 }
 
 #[test]
@@ -397,7 +381,7 @@ fn moves_match_exhaustive_search() {
         let times = &assessment.migration;
         let advice = fewest_moves(
             &assessment.cluster,
-            &assessment.best_case.planned,
+            &assessment.best_placement.planned,
             times,
             Effort::THOROUGH,
         );
@@ -416,15 +400,6 @@ fn moves_match_exhaustive_search() {
                 );
             }
             Advice::Moves(moves) => {
-                // If no placement survives the failures, the moves only have to reach a legal
-                // placement.
-                let (failures, minimum) = match moves.refuted {
-                    None => (failures, minimum),
-                    Some(_) => {
-                        assert_eq!(minimum, None, "seed {seed}: {plan:?}");
-                        (0, min_move_count(&case, 0, MAX_MOVES).map(allow_for_split_groups))
-                    }
-                };
                 let replayed = replay(&case, &assessment, moves, failures);
                 assert_eq!(replayed, Ok(()), "seed {seed}: {advice:?} {case:?}");
                 let lower_bound = minimum.unwrap_or(MAX_MOVES + 1);
@@ -473,8 +448,7 @@ fn swaps_vms_via_a_third_host() {
         moves.steps.iter().map(|step| [step.unit.0, step.from.0, step.to.0]).collect();
     // Each step is [VM, source host, destination host].
     assert_eq!(steps, [[0, 0, 2], [1, 1, 0], [0, 2, 1]]);
-    let advice = Advice::Moves(moves);
-    let text = report::moves::moves(&assessment.cluster, &advice);
+    let text = report::moves::moves(&assessment.cluster, &moves);
     wording::check(&text.notes.join("\n"), &["v0-0x", "h1x", "h2x"]);
     // The swap is impossible if the third host is too small.
     let (_, moves) = moves_to_hosts(&plan_with_hosts(&[(8, &[8]), (8, &[8]), (7, &[])]), &[1, 0]);

@@ -9,8 +9,7 @@ use headroom_model::model::{
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 use headroom_solver::validate::check;
-use headroom_text::report::advice::advice;
-use test_support::advice::hosts_off;
+use test_support::advice::{advice, hosts_off};
 
 use test_support::oracle::Random;
 use test_support::simple::simple_plan;

@@ -1,7 +1,5 @@
 //! Following any advice gives the promised status, and breaks no check that passed before.
 
-use headroom_analysis::advice::change::placed;
-use headroom_analysis::advice::moves::Advice;
 use headroom_analysis::analysis::Analysis;
 use headroom_assess::assess::checks::{CheckState, Summary, SummaryStatus};
 use headroom_model::model::Plan;
@@ -33,24 +31,14 @@ fn collect_promises(analysis: &Analysis) -> Vec<Promise> {
     for action in &analysis.next_actions(&mut |_| {}).unwrap().actions {
         add("next", &action.then.plan, &action.then.summary);
     }
-    for (purchases, topic) in
-        analysis.advice().hosts_to_buy().iter().zip(["hosts", "one more failure"])
-    {
-        if let Some((outcome, _)) = &purchases.outcome {
-            add(topic, &outcome.plan, &outcome.summary);
-        }
-    }
     if let Some((_, outcome)) =
         analysis.advice().growth().and_then(|growth| growth.verified.as_ref())
     {
         add("growth", &outcome.plan, &outcome.summary);
     }
     let overview = analysis.overview().unwrap();
-    if let Advice::Moves(moves) = overview.moves_by_capacity() {
-        let cluster = &overview.assessment().cluster;
-        let plan = placed(analysis.plan(), cluster, &moves.leads_to(cluster));
-        // These moves promise no status, but must break no check.
-        add("moves", &plan, &verdict(&plan));
+    if let Ok(change) = overview.placement() {
+        add("moves", change.plan(), change.after());
     }
     for level in analysis.advice().balance().iter().flat_map(|balance| &balance.levels) {
         add("balance", level.plan.as_ref().unwrap_or(analysis.plan()), &level.summary);
@@ -86,9 +74,7 @@ fn advice_gives_the_promised_status_and_breaks_no_check() {
             if ["next", "growth", "off"].contains(&topic) {
                 assert_ne!(after.status, SummaryStatus::NotSafe, "seed {seed}, {topic}");
             }
-            // The plan for one more failure has a stricter target, so its checks are not
-            // comparable.
-            for check in after.concerns().filter(|_| topic != "one more failure") {
+            for check in after.concerns() {
                 assert_ne!(
                     before.state(check.kind),
                     CheckState::Pass,
@@ -97,8 +83,8 @@ fn advice_gives_the_promised_status_and_breaks_no_check() {
             }
         }
     }
-    // A full run must cover all eight topics.
-    assert!(seeds.count() < 64 || count_by_topic.len() == 8, "{count_by_topic:?}");
+    // A full run must cover all six topics.
+    assert!(seeds.count() < 64 || count_by_topic.len() == 6, "{count_by_topic:?}");
 }
 
 /// If a rolling update claims that a wave tolerates failures, quorum and storage survive them while

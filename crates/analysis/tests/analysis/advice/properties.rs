@@ -1,14 +1,12 @@
 //! Properties that advice must have for every cluster.
 
-use headroom_analysis::advice::frontier::frontier;
 use headroom_analysis::advice::growth::{grown, growth};
-use headroom_analysis::advice::{change, hosts_to_buy};
+use headroom_analysis::advice::hosts::purchases;
 use headroom_assess::assess::Basis;
 use headroom_model::units::Percent;
-use headroom_solver::validate;
-use headroom_text::report::advice::{advice, topics};
+use headroom_text::report::advice::topics;
 use proptest::prelude::*;
-use test_support::replay::{self, Check};
+use test_support::advice::advice;
 
 use crate::advice::{EFFORT, is_proved, verified_bounds};
 use test_support::extreme_plans::extreme_plans;
@@ -19,12 +17,10 @@ proptest! {
 
     #[test]
     fn both_purchase_bounds_are_proved(plan in clusters()) {
-        let options = hosts_to_buy(&plan, EFFORT);
-        prop_assert_eq!(options.len(), 2);
+        let options = [1, 2].map(|failures| purchases(&plan, failures, EFFORT).unwrap());
         for purchase in &options {
             prop_assert!(is_proved(&purchase.now, purchase.failures));
-            let single = purchase.smallest.iter().map(|single| &single.steps);
-            for bracket in purchase.classes.iter().map(|class| &class.hosts).chain(single) {
+            for bracket in purchase.classes.iter().map(|class| &class.hosts) {
                 let (below, above) = verified_bounds(bracket, purchase.failures);
                 prop_assert!(above.is_none_or(|above| below.is_none_or(|below| below < above)));
             }
@@ -46,32 +42,13 @@ proptest! {
 
     #[test]
     fn one_more_failure_needs_no_fewer_hosts(plan in clusters()) {
-        let options = hosts_to_buy(&plan, EFFORT);
+        let options = [1, 2].map(|failures| purchases(&plan, failures, EFFORT).unwrap());
         let classes = options[0].classes.iter().zip(&options[1].classes);
         let bounds = classes.filter_map(|(one, two)| one.hosts.below.as_ref().zip(two.hosts.above.as_ref()));
         let bounds: Vec<_> = bounds.collect();
         prop_assume!(!bounds.is_empty());
         for (below, above) in bounds {
             prop_assert!(below.number < above.number);
-        }
-    }
-
-    #[test]
-    fn frontier_is_monotonic_and_proved(plan in clusters()) {
-        let frontier = frontier(&plan, EFFORT).unwrap();
-        for pair in frontier.points.windows(2) {
-            prop_assert!(pair[0].first < pair[1].first);
-            prop_assert!(pair[0].at_least >= pair[1].at_least);
-            prop_assert!(pair[0].at_most >= pair[1].at_most);
-        }
-        for point in &frontier.points {
-            prop_assert!(point.at_least <= point.at_most);
-            let changed = change::tolerating(&frontier.plan_at(&plan, point.first), frontier.failures);
-            let cluster = validate::check(&changed).cluster.unwrap();
-            if let Some(limit) = &point.found.limit {
-                let check = replay::refutation(&cluster, point.found.at_most + 1, limit);
-                prop_assert!(!matches!(check, Check::Wrong(_)), "{:?}", check);
-            }
         }
     }
 

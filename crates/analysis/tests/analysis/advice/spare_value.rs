@@ -9,7 +9,7 @@ use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 use headroom_solver::validate::check;
 use headroom_text::report;
-use headroom_text::report::advice::advice;
+use test_support::advice::advice;
 
 use test_support::full::assess_fully;
 use test_support::simple::simple_plan;

@@ -7,8 +7,8 @@ use headroom_model::model::{CheckKind, Plan, ProbeVm, StorageKind, WitnessPlace}
 use headroom_model::settings::Effort;
 use headroom_model::units::{DiskSpace, Memory};
 use headroom_solver::cluster::{Dimension, HostIndex};
-use headroom_text::report::advice::advice;
 use proptest::prelude::*;
+use test_support::advice::advice;
 
 use crate::advice::property_case_count;
 use test_support::full::assess_fully;

@@ -8,6 +8,5 @@ mod scvmm;
 mod shared;
 mod stranded;
 mod time_ranges;
-mod utilization;
 mod wave_verdicts;
 mod xapi_plan;

@@ -109,8 +109,7 @@ fn report_flags_a_disputed_default() {
     let mut plan = simple_plan(&[32, 32], &[(2, 0)]);
     plan.platform = PlatformId::HyperV2022;
     let record_outage = |plan: &Plan| {
-        let text =
-            headroom_text::report::advice::advice(plan, "outage", Effort::INTERACTIVE).unwrap();
+        let text = test_support::advice::advice(plan, "outage", Effort::INTERACTIVE).unwrap();
         wording::record_advice(&text);
     };
     // The default is disputed, so other times are listed. An entered value leaves none.

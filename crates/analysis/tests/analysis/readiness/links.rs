@@ -16,8 +16,8 @@ use headroom_model::model::{
 };
 use headroom_model::settings::Effort;
 use headroom_model::units::{BitRate, ByteRate, Memory};
-use headroom_text::report::advice::advice;
 use headroom_text::report::blocks::Block;
+use test_support::advice::advice;
 
 use super::{assert_state, state, three_hosts};
 use test_support::simple::{assessment, simple_plan};

@@ -29,7 +29,7 @@ mod units;
 pub mod votes;
 
 pub use remedy::Remedy;
-pub use votes::{Chance, LostVotes, Tally, Voting, survivors_needed};
+pub use votes::{LostVotes, Tally, Voting, survivors_needed};
 
 use std::cmp::Reverse;
 
@@ -236,19 +236,6 @@ impl Quorum {
     /// The state of quorum after `failures` failures, as the plan defines them.
     pub fn after(&self, failures: u32) -> Health {
         if self.counts_votes() { self.survives(&[], failures) } else { Health::Kept }
-    }
-
-    /// Whether every set of `failures` units breaks quorum, even the one with the fewest votes.
-    pub fn is_lost_in_every_case(&self, failures: u32) -> bool {
-        let units = RankedUnits::new(&self.voters, &[]);
-        let min_lost_votes = units.smallest_votes(failures as usize);
-        if self.has_corosync_options() {
-            return !self.is_quorate(
-                self.votes_lost_while_down(&[]),
-                LostVotes::from_hosts(min_lost_votes),
-            );
-        }
-        self.counts_votes() && self.voting.chance(self.missing, min_lost_votes) == Chance::No
     }
 
     /// The total votes before any failure. `None` if the cluster does not use votes.

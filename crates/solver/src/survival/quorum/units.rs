@@ -65,11 +65,6 @@ impl<'a> RankedUnits<'a> {
         self.sum_votes(self.order.iter().take(count))
     }
 
-    /// The total votes of the `count` smallest units.
-    pub(super) fn smallest_votes(&self, count: usize) -> u32 {
-        self.sum_votes(self.order.iter().rev().take(count))
-    }
-
     fn sum_votes<'b>(&self, units: impl Iterator<Item = &'b usize>) -> u32 {
         units.map(|index| self.votes[*index]).sum()
     }

@@ -21,18 +21,6 @@ pub struct Voting {
     pub witness_always_votes: bool,
 }
 
-/// The chance that quorum survives when the failed hosts are unknown.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Chance {
-    /// Quorum survives, whichever hosts fail.
-    Always,
-    /// Quorum survives in half of all cases. With an even number of hosts and no witness, one host
-    /// has no vote, and quorum survives if that host is among the failed ones.
-    Half,
-    /// Quorum is not expected to survive.
-    No,
-}
-
 /// The smallest majority of `votes`.
 pub fn survivors_needed(votes: u32) -> u32 {
     votes / 2 + 1
@@ -152,23 +140,6 @@ impl Voting {
                         && self.for_pool().static_tally(total_lost).is_majority()
                 }
             }
-    }
-
-    /// The chance that quorum survives when `failed_hosts` more hosts fail and the witness does
-    /// not.
-    pub fn chance(self, already_lost: LostVotes, failed_hosts: u32) -> Chance {
-        let remaining = self.hosts.saturating_sub(already_lost.hosts);
-        let one_has_no_vote = self.rule == QuorumRule::Dynamic
-            && (self.witness == Witness::None || already_lost.witness)
-            && remaining.is_multiple_of(2);
-        if self.survives(already_lost, LostVotes::from_hosts(failed_hosts)) {
-            Chance::Always
-        } else if one_has_no_vote && remaining > 0 && failed_hosts == remaining / 2 {
-            // Half of the hosts fail. If they include the host without a vote, a majority remains.
-            Chance::Half
-        } else {
-            Chance::No
-        }
     }
 
     /// The witness's votes after earlier failures.

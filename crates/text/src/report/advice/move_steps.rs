@@ -1,7 +1,7 @@
 //! The sentences and the table for the moves of a recommended action.
 
 use headroom_analysis::advice::fixes::{Action, PlacementChange};
-use headroom_analysis::advice::moves::{Advice, Move, MoveMethod, Moves};
+use headroom_analysis::advice::moves::{Move, MoveMethod, Moves};
 use headroom_model::base::sorting::sort_by;
 use headroom_model::base::words::{counted, list, vms};
 use headroom_solver::cluster::{Cluster, UnitIndex};
@@ -98,7 +98,7 @@ pub(super) fn action_move_details(action: &Action) -> Option<Details> {
 
 /// An expandable table of the moves in order, with their notes.
 pub(super) fn move_details(cluster: &Cluster, moves: &Moves) -> Details {
-    let text = describe_moves(cluster, &Advice::Moves(moves.clone()));
+    let text = describe_moves(cluster, moves);
     let notes = text.times.iter().chain(&text.notes).cloned();
     Details {
         summary: "Moves, in order".to_owned(),

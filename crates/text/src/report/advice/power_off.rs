@@ -117,9 +117,9 @@ fn limiting_reason(power_off: &PowerOffAdvice, obstacle: Option<&Obstacle>) -> S
     };
     let quorum_and_storage = QuorumAndStorage::from_cluster(&rejected.tried.cluster);
     let reason = match (&rejected.tried.answer, power_off.too_many.cause()) {
-        (Answer::Impossible(_), _) => why_too_few(Some(rejected)),
+        (Answer::Impossible(_), _) => why_too_few(&rejected.tried),
         (_, None) => obstacle.map_or_else(
-            || why_too_few(Some(rejected)),
+            || why_too_few(&rejected.tried),
             |obstacle| capitalized(&describe_obstacle(obstacle)),
         ),
         // The target is also missed with all hosts on.

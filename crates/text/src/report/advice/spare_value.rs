@@ -95,7 +95,7 @@ fn simplifications_note(plan: &Plan) -> Option<String> {
         assumptions.into_iter().filter(|(applies, _)| *applies).map(|(_, text)| text).collect();
     (!applicable.is_empty()).then(|| {
         format!(
-            "This comparison assumes that {}. See “Hosts to buy” for the needs of the actual plan.",
+            "This comparison assumes that {}. See “Next steps” for the needs of the actual plan.",
             list(applicable.iter(), applicable.len())
         )
     })

@@ -8,7 +8,7 @@ use headroom_solver::survival::{Cause, FailureOutcome, Health, Verdict, VmOutcom
 use serde::{Deserialize, Serialize};
 
 use crate::report::failure::tone;
-use crate::report::levels::{before_any_failure, sentence};
+use crate::report::levels::already_failing;
 
 /// A short label for the result of one failure, as opposed to the status of the whole plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -79,6 +79,5 @@ impl Finding {
 
 /// Describes an overloaded host or an unplaced VM that exists before any failure.
 pub fn existing_problem(failures: &Failures) -> Option<String> {
-    let level = failures.levels.first()?;
-    before_any_failure(level).map(|_| sentence(failures.assessment.capacity_only(), level))
+    already_failing(failures.assessment, failures.levels.first()?)
 }

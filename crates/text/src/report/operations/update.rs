@@ -270,8 +270,8 @@ fn method_change_notes(cluster: &Cluster, ranges: &ScheduleRanges) -> impl Itera
     });
     let best_case = (!best_case.is_empty()).then(|| {
         format!(
-            "In the best case, live migration also works for {} ({}). The lower end of each \
-             range includes this.",
+            "Live migration can also work for {} ({}) under favorable conditions. The lower end \
+             of each range assumes that it does.",
             vms(best_case.len() as u64),
             names(best_case)
         )

@@ -4,6 +4,7 @@
 //! error if there are none. The *bare minimum* is the host count without any margin. A design's
 //! `limit` is the result with one host fewer, and its `needs` are the host counts by constraint.
 
+mod listed_models;
 mod margins;
 pub mod onto;
 pub mod options;
@@ -14,6 +15,7 @@ mod status;
 mod tables;
 mod terms;
 
+pub use listed_models::listed_models;
 pub(super) use setup::witness;
 pub use status::today_heading;
 pub use tables::{breakdown_table, needs_table, parameters_table};

@@ -6,47 +6,40 @@ use headroom_model::settings::Effort;
 use headroom_solver::audit;
 use headroom_solver::packing::bounds::Reason;
 use headroom_solver::packing::budget;
-use headroom_solver::placement::{self, Answer, Headroom};
+use headroom_solver::placement::{self, Answer, CapacityBound};
 use headroom_solver::survival::Verdict;
 
 use super::blocking_rules::{self, BlockingRules};
 use super::{Assessment, Basis, soft_affinity};
 
-/// The solver's best placement, and the headroom by capacity alone. The other checks may allow less.
+/// The solver's best placement, by capacity alone. It starts other searches or proves a failure, and is never advice.
 #[derive(Debug, Clone, PartialEq)]
-pub struct BestCase {
+pub struct BestPlacement {
     /// The best placement for the failures to tolerate.
     pub planned: Answer,
-    /// The number of probe VMs that can be added while the target is met.
-    pub headroom: Headroom,
+    /// More probe VMs than this cannot be added while the target is met.
+    pub bound: CapacityBound,
     /// The rules without which some placement would survive.
     pub blocking_rules: BlockingRules,
     /// The warning that the audit withheld a placement, unless the assessment has it too.
     pub warning: Option<Problem>,
 }
 
-impl BestCase {
+impl BestPlacement {
     /// The state before any search has run.
-    pub(super) fn undecided() -> BestCase {
-        BestCase {
+    pub(super) fn undecided() -> BestPlacement {
+        BestPlacement {
             planned: Answer::Undecided,
-            headroom: Headroom {
-                at_least: 0,
-                at_most: u32::MAX,
-                limit: None,
-                base_fits: false,
-                is_by_disks: false,
-                platform_limit: None,
-            },
+            bound: CapacityBound::UNKNOWN,
             blocking_rules: BlockingRules::default(),
             warning: None,
         }
     }
 
-    /// Continues the short search that the status needed, and finds both bounds of the headroom.
-    pub fn search(plan: &Plan, assessment: &Assessment, effort: Effort) -> BestCase {
+    /// Continues the short search that the status needed.
+    pub fn search(plan: &Plan, assessment: &Assessment, effort: Effort) -> BestPlacement {
         budget::within(budget::verdict_limit(effort), || {
-            let (cluster, mut best) = (&assessment.cluster, assessment.best_case.clone());
+            let (cluster, mut best) = (&assessment.cluster, assessment.best_placement.clone());
             if may_find_better_placement(assessment) {
                 let (planned, violation) =
                     placement::plan_checked(cluster, cluster.failures, effort);
@@ -59,7 +52,8 @@ impl BestCase {
             if best.blocking_rules.rules.is_empty() {
                 best.blocking_rules = blocking_rules::for_placement(plan, &best.planned, effort);
             }
-            best.headroom = placement::headroom(cluster, cluster.failures, &best.planned, effort);
+            best.bound =
+                placement::capacity_bound(cluster, cluster.failures, &best.planned, effort);
             best
         })
     }
@@ -68,7 +62,7 @@ impl BestCase {
 /// Whether a longer search may find a better placement than the current one, or a better proof.
 fn may_find_better_placement(assessment: &Assessment) -> bool {
     let is_given = assessment.basis == Basis::Given;
-    match &assessment.best_case.planned {
+    match &assessment.best_placement.planned {
         Answer::Placed(planned) => is_given && planned.placement == assessment.placement,
         // The full search tries the proofs that name a failure first.
         Answer::Impossible(proof) => matches!(proof.reason, Reason::NoPlacement { .. }),

@@ -7,17 +7,16 @@
 //! also passed with all VMs spread evenly again.
 
 use headroom_model::base::sorting::sort_by_key;
-use headroom_model::model::{CheckKind, Plan};
+use headroom_model::model::Plan;
 use headroom_model::settings::{EffectivePolicy, Effort};
 use headroom_solver::bisect::last_passing;
-use headroom_solver::cluster::{Dimension, HostIndex, probe_vm};
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, probe_vm};
 
+use super::Assessment;
 use super::addition::{Addition, HeadroomLimit};
 use super::checks::cpu::{average_ratio_limit, vcpus_and_cores, vcpus_by_load};
 use super::checks::tiering::dram_margin;
 use super::memory_target::memory_margin;
-use super::{Assessment, BestCase};
-use crate::scheduler::RestartState;
 
 /// The maximum number of VMs to add.
 const MAX_VMS: u32 = 20_000;
@@ -27,67 +26,14 @@ const MAX_FULL_SEARCHES: u32 = 8;
 /// The search for a count that passes in a new spread takes larger steps after this many.
 const MAX_SINGLE_STEPS: u32 = 24;
 
-/// The headroom that keeps the restart check and the CPU check passing.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct RestartHeadroom {
-    /// How many VMs of the probe size were verified. At most [`headroom_solver::placement::Headroom::at_least`].
-    pub vms: u32,
-    /// The constraint that keeps `vms` below the headroom by capacity, if any.
-    pub limit: Option<RestartLimit>,
-}
-
-/// The constraint that limits a [`RestartHeadroom`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum RestartLimit {
-    /// The restart check.
-    Restart,
-    /// The vCPU-to-core ratio above which the CPU check is unconfirmed.
-    Cpu,
-    /// More VMs fit only if existing ones move, or were not counted.
-    Placement,
-    /// The measured CPU load.
-    CpuLoad,
-}
-
-impl BestCase {
-    /// How many of the VMs that fit by capacity can be added with the restart check and the CPU check still passing.
-    pub fn restart_headroom(&self, plan: &Plan, assessment: &Assessment) -> RestartHeadroom {
-        let max_vms = self.headroom.at_least;
-        let (vms, limit) = match assessment.restart.state {
-            RestartState::Pass => assessment.count_additions(plan, max_vms),
-            _ => (0, None),
-        };
-        let [by_load, by_ratio] = assessment.max_by_cpu(plan);
-        let limit = match limit {
-            _ if assessment.restart.state != RestartState::Pass => RestartLimit::Restart,
-            _ if u64::from(vms) == by_load => RestartLimit::CpuLoad,
-            _ if u64::from(vms) == by_ratio => RestartLimit::Cpu,
-            Some(HeadroomLimit::Check(check) | HeadroomLimit::OverBudget(check))
-                if check.kind == CheckKind::Restart =>
-            {
-                RestartLimit::Restart
-            }
-            _ => RestartLimit::Placement,
-        };
-        RestartHeadroom { vms, limit: (vms < max_vms).then_some(limit) }
-    }
-}
-
 impl Assessment {
-    /// How many VMs, up to `max_vms`, can be added one at a time to the host with the most free
-    /// memory, and what one more exceeds.
-    pub fn count_additions(&self, plan: &Plan, max_vms: u32) -> (u32, Option<HeadroomLimit>) {
-        let vms = self.additions_up_to(plan, max_vms);
-        (vms, self.limit_beyond(plan, vms))
-    }
-
     /// What one VM more than this count would exceed.
     pub fn limit_beyond(&self, plan: &Plan, vms: u32) -> Option<HeadroomLimit> {
         let mut addition = Addition::new(plan, self, Effort::thorough(plan));
         addition.limit(vms + 1).or_else(|| addition.limit_when_typed(vms + 1))
     }
 
-    /// The count of [`Assessment::count_additions`] alone.
+    /// How many VMs, up to `max_vms`, can be added one at a time to the host with the most free memory.
     pub fn additions_up_to(&self, plan: &Plan, max_vms: u32) -> u32 {
         let max = if self.is_full() { 0 } else { self.max_additions(plan) };
         let mut addition = Addition::new(plan, self, Effort::thorough(plan));
@@ -157,10 +103,18 @@ impl Assessment {
 
 /// The VMs that fit by the sum of memory after the largest failure, by storage and by the platform's limits.
 fn max_by_capacity(assessment: &Assessment) -> u32 {
-    let (cluster, best_case) = (&assessment.cluster, &assessment.best_case.headroom);
-    if best_case.is_by_disks || best_case.platform_limit.is_some() || best_case.at_most == 0 {
-        return best_case.at_most;
+    let (cluster, bound) = (&assessment.cluster, &assessment.best_placement.bound);
+    if bound.is_by_disks || bound.platform_limit.is_some() || bound.at_most == 0 {
+        return bound.at_most;
     }
+    let probe = cluster.kind(cluster.probe);
+    let free = max_spare_kib(cluster, if probe.restarts { cluster.failures } else { 0 });
+    u32::try_from(free.max(0) / probe.running.demand[Dimension::Memory].max(1)).unwrap_or(u32::MAX)
+}
+
+/// An upper bound on the spare memory of any placement, after the largest failure units have failed.
+/// It counts only the protected VMs, and is negative if they cannot fit.
+pub fn max_spare_kib(cluster: &Cluster, failures: u32) -> i64 {
     let units = cluster.failure_units.iter();
     let mut capacities: Vec<i64> = units
         .map(|unit| {
@@ -171,8 +125,5 @@ fn max_by_capacity(assessment: &Assessment) -> u32 {
     let protected =
         cluster.unit_indices().map(|unit| cluster.kind_of(unit)).filter(|kind| kind.restarts);
     let needed: i64 = protected.map(|kind| kind.least.demand[Dimension::Memory]).sum();
-    let probe = cluster.kind(cluster.probe);
-    let failed_units = if probe.restarts { cluster.failures as usize } else { 0 };
-    let free = capacities.iter().skip(failed_units).sum::<i64>() - needed;
-    u32::try_from(free.max(0) / probe.running.demand[Dimension::Memory].max(1)).unwrap_or(u32::MAX)
+    capacities.iter().skip(failures as usize).sum::<i64>() - needed
 }
