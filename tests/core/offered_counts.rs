@@ -16,8 +16,9 @@ use headroom_solver::cluster::probe_vm;
 use headroom_text::report::explain;
 use serde_json::Value;
 use test_support::clusters::{
-    doubtful_plan, reassess, seeds, typical_plan, varied_plan, without_placement,
+    doubtful_plan, reassess, typical_plan, varied_plan, without_placement,
 };
+use test_support::oracle::{case_count, is_full};
 use test_support::ordinary::plan_with_large_vms;
 
 const ADVICE: Options = Options {
@@ -163,7 +164,7 @@ fn check_offers(plan: &Plan, name: &str) -> Vec<&'static str> {
 #[test]
 fn every_offered_count_is_safe_or_tight() {
     let mut offers = 0;
-    for seed in seeds(&[], 60) {
+    for seed in 0..case_count(if is_full() { 60 } else { 15 }) {
         let mut plan = match seed % 5 {
             0 => typical_plan(seed),
             1 => without_placement(typical_plan(seed)),

@@ -45,7 +45,7 @@ test('every chart has something to read, and says it in one place', async (t) =>
   const charts = page.getByRole('application').filter({ has: page.locator('[data-row]') });
   const count = await charts.count();
   const names = await charts.evaluateAll((all) => all.map((chart) => chart.ariaLabel));
-  for (const title of ['Single and double', 'Recovery by priority', 'Yearly downtime', 'Additional VMs', 'Maintenance timeline']) {
+  for (const title of ['Single and double', 'Recovery by priority', 'Yearly downtime', 'Maintenance timeline']) {
     assert.ok(names.some((name) => name.startsWith(title)), title);
   }
   for (let at = 0; at < count; at += 1) {

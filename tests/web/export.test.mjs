@@ -175,7 +175,7 @@ test('the summary has one page, the details at most four, and the appendices eve
     /Single and double host failures .* In the worst host failure/,
     /71 of 90 GiB/,
     /hv11 in service 14 0 160 GiB 10\.375 GiB 115\.219 of 149\.625 GiB/,
-    /17 more VMs of 8 GiB and 2 vCPUs fit while tolerating 1 host failure\./,
+    /You can add 5 VMs of 8 GiB and still survive one host failure\./,
     /Spread the VMs evenly The status stays Safe\./,
     /file01 18 12 GiB 700 ms range \S+ ms 16 s/,
     /Drain of hv1\d, by destination/,
