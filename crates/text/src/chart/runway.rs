@@ -2,7 +2,7 @@
 //! and bars below it show the excess.
 //!
 //! Bar heights are relative to the last month that is Safe or Tight, or to the first that is ruled
-//! out. The months between them are marked as undecided.
+//! out. Any other month before that one is unconfirmed, and shows no number of VMs.
 
 use headroom_analysis::advice::Growth;
 
@@ -19,7 +19,7 @@ const MIN_BAR_HEIGHT: f64 = 3.0;
 pub enum MonthCapacity {
     /// Every check passes, with capacity for at least this many more of the same mix.
     Left(u64),
-    /// The VMs are neither proved to fit nor proved not to.
+    /// The month is neither Safe or Tight, nor ruled out.
     Undecided,
     /// The month is ruled out. The value counts the VMs added since the first such month, inclusive.
     Beyond(u64),
@@ -41,15 +41,15 @@ impl MonthCapacity {
     }
 }
 
-/// Builds the chart without a title. Returns `None` if no month is Safe or Tight.
+/// Builds the chart without a title. Returns `None` if not even the existing VMs fit.
 pub(crate) fn runway(
     growth: &Growth,
     tooltip: impl Fn(u32, MonthCapacity) -> String,
 ) -> Option<Drawing> {
-    let (last_safe, _) = growth.last_safe_month()?;
+    let last_fitting = growth.months.below.as_ref()?.number;
     // Show a sixth more months than the growth can take, and at least one, within the forecast.
     let last_month =
-        growth.end().map_or(last_safe, |end| (end + end / 6 + 1).min(growth.most.max(end)));
+        growth.end().map_or(last_fitting, |end| (end + end / 6 + 1).min(growth.most.max(end)));
     let months: Vec<(u32, MonthCapacity)> =
         (0..=last_month).map(|month| (month, MonthCapacity::for_month(growth, month))).collect();
     let max_over_months =
@@ -106,8 +106,8 @@ pub(crate) fn runway(
     area.draw(Tone::Limit, Shape::Lines(vec![line]));
     let legend_entries = [
         (Tone::Good, "additional VMs that fit"),
-        (Tone::Open, "undecided"),
-        (Tone::Bad, "over capacity"),
+        (Tone::Open, "unconfirmed"),
+        (Tone::Bad, "ruled out"),
     ];
     let is_used = |(tone, _): &(Tone, &str)| area.marks.iter().any(|mark| mark.tone == *tone);
     Some(Drawing {
@@ -166,6 +166,14 @@ mod tests {
         // Pixels count from the top, so a shorter bar has a larger `top`.
         let tops = bars[..=last].windows(2);
         assert!(tops.into_iter().all(|pair| pair[0].1 <= pair[1].1), "{bars:?}");
+    }
+
+    #[test]
+    fn a_cluster_that_is_not_safe_has_no_month_with_more_vms() {
+        let mut growth = forecast(3, 4);
+        growth.verified = None;
+        let bars = bars(&growth);
+        assert!(!bars.is_empty() && bars.iter().all(|(tone, ..)| *tone != Tone::Good), "{bars:?}");
     }
 
     #[test]

@@ -74,8 +74,8 @@ fn month_tooltip(growth: &Growth, number: u32, capacity: MonthCapacity) -> Strin
     let result = match capacity {
         MonthCapacity::Left(0) => "every check passes".to_owned(),
         MonthCapacity::Left(headroom) => format!("at least {} more would fit", count(headroom)),
-        MonthCapacity::Undecided => "the search could not decide whether all VMs fit".to_owned(),
-        MonthCapacity::Beyond(_) => "the cluster is full".to_owned(),
+        MonthCapacity::Undecided => "the cluster is not confirmed to be safe".to_owned(),
+        MonthCapacity::Beyond(_) => "the cluster misses its target or a margin".to_owned(),
     };
     format!("{when} {}, {result}.", vms(growth.vms_in(number)))
 }
