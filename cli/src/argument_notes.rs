@@ -6,7 +6,7 @@ use clap::ArgMatches;
 use headroom_model::units::BitRate;
 
 use crate::answer::{Message, Output};
-use crate::quantity;
+use crate::{platform, quantity};
 
 /// The notes about the arguments of a subcommand that has made this output.
 pub fn all(matches: &ArgMatches, output: &Output) -> Vec<Message> {
@@ -16,6 +16,11 @@ pub fn all(matches: &ArgMatches, output: &Output) -> Vec<Message> {
         let values = arguments.try_get_raw(id).ok().flatten().into_iter().flatten();
         notes.extend(values.filter_map(|value| value.to_str()).filter_map(|value| match id {
             "link" | "link_speed" | "link-speed" => swapped_links(value),
+            "platform" => platform::substitute(value).map(|key| {
+                Message::warning(format!(
+                    "“{value}” is read as {key}, the newest release of that version that Headroom knows."
+                ))
+            }),
             "output" => other_file_type(Path::new(value), output),
             _ => None,
         }));

@@ -65,6 +65,11 @@ impl<R: Form> Flags<R> {
         self.0.get_many::<String>(flag).into_iter().flatten().map(String::as_str).collect()
     }
 
+    /// The texts of a flag as they were typed.
+    pub fn raw_texts(&self, flag: &str) -> Vec<&str> {
+        self.0.get_raw(flag).into_iter().flatten().filter_map(|text| text.to_str()).collect()
+    }
+
     /// Whether a flag is given.
     pub fn has(&self, flag: &str) -> bool {
         self.0.value_source(flag) == Some(clap::parser::ValueSource::CommandLine)

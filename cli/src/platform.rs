@@ -87,15 +87,43 @@ pub fn parse(text: &str) -> Result<Selected, String> {
 
 impl Product {
     fn version(&self, version: &str) -> Result<Selected, String> {
-        find_key(&(compact(self.prefix) + version)).ok_or_else(|| {
-            format!("That version is unknown. Use one of: {}.", self.keys().join(", "))
-        })
+        find_key(&(compact(self.prefix) + version)).or_else(|| self.newest_for(version)).ok_or_else(
+            || format!("That version is unknown. Use one of: {}.", self.keys().join(", ")),
+        )
+    }
+
+    /// The newest known release of a major version, unless `version` names an earlier minor one.
+    fn newest_for(&self, version: &str) -> Option<Selected> {
+        let wanted = numbers(version)?;
+        let releases = self.keys().into_iter().filter_map(|key| {
+            Some((numbers(key.strip_prefix(self.prefix)?.strip_prefix('-')?)?, key))
+        });
+        let (newest, key) = releases.filter(|(release, _)| release[0] == wanted[0]).max()?;
+        (wanted.len() == 1 || wanted > newest).then(|| find_key(&compact(key)))?
     }
 
     fn keys(&self) -> Vec<&'static str> {
         let keys = choices().filter(|(_, facts)| !facts.id.is_managed_kvm()).map(|(key, _)| key);
         keys.filter(|key| key.starts_with(self.prefix)).collect()
     }
+}
+
+/// The parts of a version such as `9.3`.
+fn numbers(version: &str) -> Option<Vec<u32>> {
+    version.split('.').map(|part| part.parse().ok()).collect()
+}
+
+/// The key as which a name with an unknown minor version is read.
+pub fn substitute(text: &str) -> Option<&'static str> {
+    let ((key, platform), typed) = (parse(text).ok()?, compact(text));
+    let version = typed.trim_start_matches(|first: char| !first.is_ascii_digit());
+    let is_unknown = version.contains('.') && !version.ends_with(".0") && !key.ends_with(version);
+    (is_unknown && !platform.is_managed_kvm()).then_some(key)
+}
+
+/// Whether a name stands for Hyper-V, and has no version.
+pub fn is_any_hyper_v(text: &str) -> bool {
+    compact(text) == "hyperv"
 }
 
 fn choices() -> impl Iterator<Item = (&'static str, &'static Platform)> {

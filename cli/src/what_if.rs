@@ -6,6 +6,8 @@ use clap::builder::Resettable;
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::what_if::{Change, WhatIf};
 use headroom_model::edit::record_entries;
+use headroom_model::edit::typed::Size;
+use headroom_model::edit::typed::parse::cpu_count;
 use headroom_output::export::what_if_script_file;
 use headroom_output::text::Outline;
 use headroom_text::report;
@@ -15,7 +17,7 @@ use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
 use crate::assess::clusters;
 use crate::assess::history::{History, without_doubt};
 use crate::assess::requirement::{Requirement, RequirementOptions};
-use crate::assess::typed::TypedOptions;
+use crate::assess::typed::{self, TypedOptions};
 use crate::format::TextOrJson;
 use crate::link::LinkOption;
 use crate::memory::MemoryOption;
@@ -44,7 +46,7 @@ pub struct Arguments {
     #[arg(required_unless_present_any = ["hosts", "vms"], value_name = "FILE")]
     files: Vec<PathBuf>,
     /// Add VMs, such as 5,16GiB,4
-    #[arg(long, value_name = "COUNT,MEMORY,VCPUS", value_parser = parse_add_vms)]
+    #[arg(long, value_name = "COUNT,MEMORY,VCPUS[,GPUS]", value_parser = parse_add_vms)]
     add_vms: Vec<Change>,
     /// Remove a VM
     #[arg(long, value_name = "NAME")]
@@ -53,7 +55,7 @@ pub struct Arguments {
     #[arg(long, value_name = "NAME,MEMORY,VCPUS", value_parser = parse_resize_vm)]
     resize_vm: Vec<Change>,
     /// Add hosts, such as 1,512GiB,32. They get the clock of the present hosts, which --set "hosts[].clockMhz=2GHz" changes
-    #[arg(long, value_name = "COUNT,MEMORY,CORES", value_parser = parse_add_hosts)]
+    #[arg(long, value_name = "COUNT,MEMORY,CORES[,GPUS]", value_parser = parse_add_hosts)]
     add_hosts: Vec<Change>,
     /// Resize a host, such as node1,1TiB,32
     #[arg(long, value_name = "NAME,MEMORY,CORES", value_parser = parse_resize_host)]
@@ -107,12 +109,18 @@ fn parse_size_triple<'a>(text: &'a str, example: &str) -> Result<(&'a str, u32, 
         return Err(format!("Enter three values, such as {example}."));
     };
     let mib = u32::try_from(quantity::memory(memory)?.kib().div_ceil(1024));
-    Ok((subject, mib.map_err(|_| "The memory is too large.")?, quantity::count(cpus)?))
+    Ok((subject, mib.map_err(|_| "The memory is too large.")?, cpu_count(cpus)?))
+}
+
+/// The GPUs of a row, if it has a fourth value.
+fn stated_gpus(text: &str, size: Size) -> Option<u32> {
+    text.split(',').nth(3).filter(|gpus| !gpus.trim().is_empty()).map(|_| size.gpus)
 }
 
 fn parse_add_vms(text: &str) -> Result<Change, String> {
-    let (count, memory_mib, vcpus) = parse_size_triple(text, "5,16GiB,4")?;
-    Ok(Change::AddVms { count: quantity::count(count)?, memory_mib, vcpus })
+    let size = typed::parse_vms(text)?;
+    let (memory_mib, gpus) = (size.memory_mib(), stated_gpus(text, size));
+    Ok(Change::AddVms { count: size.count, memory_mib, vcpus: size.cpus, gpus })
 }
 
 fn parse_resize_vm(text: &str) -> Result<Change, String> {
@@ -121,8 +129,9 @@ fn parse_resize_vm(text: &str) -> Result<Change, String> {
 }
 
 fn parse_add_hosts(text: &str) -> Result<Change, String> {
-    let (count, memory_mib, cores) = parse_size_triple(text, "1,512GiB,32")?;
-    Ok(Change::AddHosts { count: quantity::count(count)?, memory_mib, cores })
+    let size = typed::parse_hosts(text)?;
+    let (memory_mib, gpus) = (size.memory_mib(), stated_gpus(text, size));
+    Ok(Change::AddHosts { count: size.count, memory_mib, cores: size.cpus, gpus })
 }
 
 fn parse_resize_host(text: &str) -> Result<Change, String> {

@@ -89,7 +89,7 @@ fn only_an_update_saves_a_vm_of_low_priority() {
 fn new_vms_do_not_change_the_drain() {
     let mut plan = plan(PlatformId::HyperV2022, 4);
     plan.vms[0].priority = Priority::Low;
-    let new_vms = Change::AddVms { count: 2, memory_mib: 4096, vcpus: 1 };
+    let new_vms = Change::AddVms { count: 2, memory_mib: 4096, vcpus: 1, gpus: None };
     let combined = run(&plan, &[drain("h1"), new_vms]);
     assert_eq!(combined.added.len(), 2);
     let [alone, combined] =

@@ -46,7 +46,7 @@ fn changed(plan: &Plan, changes: &[Change]) -> Plan {
 fn with_typical_vms(plan: &Plan, count: u32) -> Plan {
     let size = probe_vm(plan, &EffectivePolicy::from_plan(plan));
     let memory_mib = (size.memory.kib() / 1024) as u32;
-    changed(plan, &[Change::AddVms { count, memory_mib, vcpus: size.vcpus }])
+    changed(plan, &[Change::AddVms { count, memory_mib, vcpus: size.vcpus, gpus: None }])
 }
 
 /// The plan with typical VMs on these hosts. Its own VMs run on their proposed hosts if it specifies none.

@@ -70,7 +70,8 @@ fn random_case(seed: u64) -> (Plan, Request) {
         (pick(&[14, 25, 40, 55, 70]) as u32, pick(&[4, 8, 16])),
         pick(&[80, 200, 400]),
     );
-    if pick(&[0, 0, 1]) == 1 {
+    // XCP-ng restarts no VM with a GPU.
+    if pick(&[0, 0, 1]) == 1 && platform != XcpNg {
         let desktops = VmGroup::new("desk1", Memory::from_gib(8), 4);
         plan.vms.push(VmGroup {
             count: pick(&[5, 12, 22]) as u32,
@@ -128,9 +129,8 @@ fn build(vms: &Plan, request: &Request, hosts: u64, words: &str) -> Plan {
     plan.policy.witness_place = has("in a third location").then_some(WitnessPlace::Elsewhere);
     plan.storage.apart = has("of the data in each room").then_some(FailureUnit::Site);
     plan.storage.tie_breaker = has("tie-breaker monitor").then_some(true);
-    if has("The storage must survive the loss of either room") {
-        (plan.storage.kind, plan.storage.place) =
-            (Some(StorageKind::External), Some(WitnessPlace::Elsewhere));
+    if has("Mirror the storage between the rooms") {
+        (plan.storage.kind, plan.storage.mirrored) = (Some(StorageKind::External), Some(true));
     }
     if has("5 Ceph monitors") {
         plan.hosts = plan.hosts.iter().flat_map(single_hosts).collect();

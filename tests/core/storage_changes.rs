@@ -62,7 +62,7 @@ fn retirement_stops_at_the_minimum_and_names_the_conversion() {
 
 #[test]
 fn new_hosts_add_no_copy() {
-    let change = Change::AddHosts { count: 3, memory_mib: 393_216, cores: 32 };
+    let change = Change::AddHosts { count: 3, memory_mib: 393_216, cores: 32, gpus: None };
     let result =
         what_if(&cluster(StorageSpacesDirect, None, 2), &[change], Effort::THOROUGH).unwrap();
     assert_eq!(result.plan.storage.protection, Some(TwoCopies));

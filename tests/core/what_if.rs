@@ -45,11 +45,11 @@ fn random_change(plan: &Plan, random: &mut Random) -> Option<Change> {
     let vm = host_by_vm(plan).into_keys().nth(random.below(plan.vm_count().max(1)) as usize)?;
     let (count, memory_mib) = (1 + random.below(3) as u32, 1024 << random.below(7));
     Some(match random.below(9) {
-        0 => Change::AddVms { count, memory_mib, vcpus: 2 },
+        0 => Change::AddVms { count, memory_mib, vcpus: 2, gpus: None },
         1 => Change::RemoveVm { vm },
         2 => Change::ResizeVm { vm, memory_mib, vcpus: 1 },
         3 => Change::MoveVm { vm, host },
-        4 => Change::AddHosts { count, memory_mib: 262_144, cores: 32 },
+        4 => Change::AddHosts { count, memory_mib: 262_144, cores: 32, gpus: None },
         5 => Change::ResizeHost { host, memory_mib: 131_072, cores: 32 },
         6 => Change::Drain { host },
         7 => Change::Retire { host },
@@ -105,11 +105,13 @@ fn the_steps_lead_to_a_plan_with_the_promised_status() {
         for step in serializable(&result).steps {
             hosts.extend(step.vms.into_iter().map(|vm| (vm, step.to.clone())));
         }
-        // A plan without a placement is saved without one, and its new VMs are where the assessment assumes them.
+        // A plan without a placement is saved without one. Its steps start from the assumed hosts.
+        let (stepped, after_steps) = result.after_steps();
+        assert!(after_steps.placement_passes() >= reassessed.placement_passes(), "{context}");
         let assumed = host_by_vm(&headroom_analysis::advice::change::placed(
-            &saved,
-            &reassessed.cluster,
-            reassessed.assumed_placement(),
+            stepped,
+            &after_steps.cluster,
+            after_steps.assumed_placement(),
         ));
         for (vm, host) in host_by_vm(&saved) {
             let host = if host.is_empty() { assumed[&vm].clone() } else { host };

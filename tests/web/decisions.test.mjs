@@ -105,10 +105,12 @@ test('an option that needs a third host orders no quorum device, and replaces th
   await page.locator('#sizing-platforms-1').selectOption('proxmox-ve');
   await button(page, 'Client report').click();
   await button(page, 'Choose Option 1 for its 2 clusters').click();
-  await page.locator('.cluster-page .decision').getByText(/Start with 2 × 128 GiB, 16 cores, and make this change: Buy 1 host of 128 GiB.*Result: Safe/).first().waitFor();
+  await page.locator('.cluster-page .decision').getByText(/on 3 × 128 GiB, 16 cores\. That includes this change: Buy 1 host of 128 GiB.*Result: Safe/).first().waitFor();
   assert.deepEqual((await listed(page)).sort(), ['East', 'West'].map((name) => `${name} | Host with 128 GiB and 16 cores | 1`));
   const report = await page.locator('.client-report').innerText();
   assert.match(report, /What to do now\s+(East and West|West and East): Enable HA/);
+  assert.match(report, /2 of 2 clusters are Safe or Tight, 2 of them with a fix/);
+  assert.match(report, /Licensed cores\s+96\b/);
   assert.doesNotMatch(report, /Possible fixes|Choose one of these fixes|How to fix it/);
   assert.deepEqual(problems, []);
 });

@@ -48,7 +48,7 @@ test('the VM sizes and the growth rate can be entered and reset, and invalid tex
   assert.equal(await page.getByText(/At 2.5% growth a month/).count(), 0);
 
   await form.getByRole('button', { name: 'Reset to no forecast' }).click();
-  await form.getByRole('button', { name: 'Reset to the most frequent size' }).click();
+  await form.getByRole('button', { name: 'Reset to the median size' }).click();
   await page.getByText(/You can add \d+ VMs of 8 GiB/).waitFor();
   assert.equal(await value('VM size: vCPUs'), '2');
   assert.equal(await form.getByText('Default').count(), 2);

@@ -153,7 +153,7 @@ test('the form offers the storage of its platform, marks bad input, and provides
   await button(page, 'Add a VM size').click();
   await field(page, 'VM size 4: Count').fill('5');
   await field(page, 'Host size 1: Memory').fill('262144');
-  assert.equal(await errorOf(page, 'Host size 1: Count'), 'Enter a whole number from 0 to 1,000.');
+  assert.equal(await errorOf(page, 'Host size 1: Count'), 'Enter a whole number from 1 to 1,000.');
   assert.match(await errorOf(page, 'Drives per host'), /from 1 to/);
   assert.match(await errorOf(page, 'Host size 1: Memory'), /If you mean 256 GiB/);
   assert.equal(await field(page, 'VM size 4: Count').inputValue(), '5');

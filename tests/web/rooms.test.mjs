@@ -1,7 +1,7 @@
 // Two rooms and GPUs, in the form and in the sizing.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, appStarted, launchBrowser, openPage, servePage, settled, verdictOf } from './harness.mjs';
+import { accessibilityProblems, appStarted, hideNames, launchBrowser, openPage, servePage, settled, verdictOf } from './harness.mjs';
 import { columns } from './sizing.mjs';
 
 test('typed rooms and GPUs are drawn and counted, and survive a reload', async (t) => {
@@ -13,7 +13,7 @@ test('typed rooms and GPUs are drawn and counted, and survive a reload', async (
   await page.locator('#size-1-gpus').fill('1');
   await page.locator('#host-size-1-gpus').fill('6');
   // Three hosts have 18 GPUs for the 20 small VMs.
-  await page.locator('.verdict-card').getByText(/because of a lack of GPUs/).first().waitFor();
+  await page.locator('.verdict-card').getByText(/because too few GPUs are free/).first().waitFor();
   assert.match(await verdictOf(page).innerText(), /^Not safe/);
   assert.deepEqual(await page.locator('.verdict-picture .board-site').allTextContents(), ['Room A', 'Room B']);
   await settled(page);
@@ -28,6 +28,49 @@ test('typed rooms and GPUs are drawn and counted, and survive a reload', async (
   await page.getByLabel('Must survive the failure of').selectOption('1');
   await verdictOf(page).getByText(/of 6 hosts can fail/).waitFor();
   assert.equal(await page.locator('.board-site').count(), 0);
+  assert.deepEqual(problems, []);
+});
+
+test('two rooms are finished in the form, and a link without names keeps them', async (t) => {
+  const [browser, served] = [await launchBrowser(t), await servePage(t)];
+  const { page, problems } = await openPage(browser, served, { hash: '' });
+  await page.locator('#quick-platform').selectOption('vsphere-8');
+  await page.locator('#host-size-1-count').fill('6');
+  await page.getByLabel('Must survive the failure of').selectOption('room');
+  await page.locator('#quick-storage').selectOption({ label: 'SAN or NAS, mirrored between the rooms' });
+  await verdictOf(page).getByText('Unconfirmed').waitFor();
+  await page.getByLabel('Witness or tie-breaker').selectOption({ label: 'In Room A' });
+  await verdictOf(page).getByText('Not safe').waitFor();
+  await page.getByLabel('Witness or tie-breaker').selectOption({ label: 'In a third location' });
+  await verdictOf(page).getByText('Safe', { exact: true }).waitFor();
+  await settled(page);
+  assert.deepEqual(await accessibilityProblems(page), []);
+
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await hideNames(page);
+  await page.evaluate(() => {
+    navigator.clipboard.writeText = async (text) => { globalThis.copied = text; };
+  });
+  await page.getByRole('button', { name: 'Copy the link' }).click();
+  const link = await (await page.waitForFunction(() => globalThis.copied)).jsonValue();
+  const received = (await openPage(await launchBrowser(t), served, { hash: new URL(link).hash })).page;
+  const values = ['#host-size-1-count', '#quick-target', '#quick-storage', '#quick-witness'].map((id) => received.locator(id).inputValue());
+  assert.deepEqual(await Promise.all(values), ['6', 'room', 'external-mirrored', 'elsewhere']);
+  assert.deepEqual(problems, []);
+});
+
+test('growth adds the GPUs of the new VMs', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  await page.locator('#quick-platform').selectOption('vsphere-8');
+  await page.getByRole('button', { name: 'Add GPUs' }).click();
+  await page.locator('#host-size-1-count').fill('4');
+  await page.locator('#host-size-1-gpus').fill('8');
+  await page.locator('#size-1-gpus').fill('1');
+  await verdictOf(page).getByText('Safe', { exact: true }).waitFor();
+  await page.getByRole('link', { name: /^Sizing/ }).click();
+  await page.locator('#sizing-growth').fill('26');
+  // In three years, 20 VMs with a GPU become 41. Six hosts have enough GPUs, and one more may fail.
+  await page.locator('.sizing-hosts').getByText(/^7 × /).waitFor({ state: 'attached' });
   assert.deepEqual(problems, []);
 });
 

@@ -118,7 +118,8 @@ pub fn parse_hosts(text: &str) -> Result<Size, String> {
     parse_size(text, MemoryOwner::Host, "cores", "4,256GiB,32")
 }
 
-fn parse_vms(text: &str) -> Result<Size, String> {
+/// Parses `COUNT,MEMORY,VCPUS[,GPUS]`.
+pub fn parse_vms(text: &str) -> Result<Size, String> {
     parse_size(text, MemoryOwner::Vm, "vCPUs", "20,8GiB,2")
 }
 
@@ -132,14 +133,16 @@ fn parse_size(
     let ([count, memory, cpus] | [count, memory, cpus, _]) = parts[..] else {
         return Err(format!("Enter the count, the memory and the {cpu_noun}, such as {example}."));
     };
-    let count = parse::integer(count, 1..=parse::max_count(owner))
-        .map_err(|fix| format!("The count is invalid. {fix}"))?;
     // Unlike a field of the form, an argument shows no default unit.
     quantity::check_memory_unit(memory)?;
-    let memory = parse::row_memory(memory, owner)?;
-    let cpus =
-        parse::cpu_count(cpus).map_err(|fix| format!("The {cpu_noun} are invalid. {fix}"))?;
-    let gpus = parse::gpu_count(parts.get(3).unwrap_or(&""))
-        .map_err(|fix| format!("The GPUs are invalid. {fix}"))?;
-    Ok(Size { row: 0, count, memory, cpus, gpus })
+    parse::row([count, memory, cpus, parts.get(3).unwrap_or(&"")], owner).map_err(|errors| {
+        let subjects = [
+            "The count is invalid. ".to_owned(),
+            String::new(),
+            format!("The {cpu_noun} are invalid. "),
+            "The GPUs are invalid. ".to_owned(),
+        ];
+        let mut errors = subjects.into_iter().zip(errors);
+        errors.find_map(|(subject, fix)| Some(subject + &fix?)).unwrap_or_default()
+    })
 }

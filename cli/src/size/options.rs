@@ -4,6 +4,7 @@ use clap::Arg;
 use clap::ArgAction::Append;
 use headroom_analysis::sizing::{Grouping, HostDetails, HostModel, Request, Totals};
 use headroom_model::form::Form;
+use headroom_model::model::PlatformId;
 use headroom_model::model::StorageKind;
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::Memory;
@@ -96,6 +97,12 @@ impl Options {
     pub fn request(&self) -> Result<Request, Message> {
         let mut request = Request::default();
         self.read(&mut request, &["separate", "core-price"])?;
+        // New hosts without a present cluster get the current release.
+        let names = self.raw_texts("platform");
+        if !self.has("files") && names.iter().any(|name| platform::is_any_hyper_v(name)) {
+            let typed = request.platforms.iter_mut().find(|id| **id == PlatformId::ASSUMED);
+            typed.into_iter().for_each(|id| *id = PlatformId::HyperV2025);
+        }
         let hosts = self.texts("host");
         for (index, text) in hosts.iter().enumerate() {
             let mut host = HostModel::new(Memory::ZERO, 0);

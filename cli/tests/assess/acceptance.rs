@@ -103,7 +103,7 @@ fn given_hosts_need_the_gpus_of_the_vms() {
         .replace("\"vcpus\": 4", "\"vcpus\": 4, \"gpuParts\": 1");
     let output = require("size --onto 4,512GiB,32", "--accept capacity", &input);
     assert!(output.status == 1 && output.stdout.contains("GPU partitions short"), "{output:?}");
-    assert_eq!(require("size --onto 4,512GiB,32,16", "", &input).status, 0);
+    assert_eq!(require("size --onto 4,512GiB,32,16 --platform vsphere", "", &input).status, 0);
 }
 
 #[test]

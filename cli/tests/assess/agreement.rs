@@ -142,12 +142,12 @@ fn a_vm_with_too_many_vcpus_gets_that_reason() {
 }
 
 #[test]
-fn a_sizing_names_the_need_that_sets_its_count() {
+fn a_sizing_gives_a_large_vm_the_rule_of_an_assessment() {
     let plan =
         typed("--hosts 4,256GiB,32 --vms 18,16GiB,2 --vms 1,128GiB,8 --platform hyper-v-2025");
     let text = ask("size --host 256GiB,32", &plan);
-    assert_contains(&text, "4 3 Largest VM Safe");
-    assert_contains(&text, "need only 3 hosts if you choose the host of each VM");
+    assert_contains(&text, "3 3 Memory Safe");
+    assert_contains(&text, "Give 1 VM of 128 GiB a high restart priority");
 }
 
 #[test]

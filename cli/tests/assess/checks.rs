@@ -122,7 +122,8 @@ fn one_option_switches_to_consumed_memory() {
     let summary = |arguments| json(&assess(&plan, arguments))["answers"]["summary"].take();
     let (configured, consumed) =
         (summary(&["--format=json"]), summary(&["--format=json", "--memory", "consumed"]));
-    assert_eq!((&configured["status"], &consumed["status"]), (&"not-safe".into(), &"safe".into()));
+    // A further VM would have its full 40 GiB.
+    assert_eq!((&configured["status"], &consumed["status"]), (&"not-safe".into(), &"tight".into()));
     for (summary, basis) in [(configured, "configured"), (consumed, "consumed")] {
         let expected =
             serde_json::json!({"basis": basis, "configured": "fail", "consumed": "pass"});

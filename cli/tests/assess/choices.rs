@@ -88,8 +88,9 @@ fn ceph_in_two_rooms_gets_a_tie_breaker_instead_of_a_third_room() {
 #[test]
 fn a_missing_gpu_does_not_suggest_a_smaller_vm() {
     let cluster = ["--hosts", "3,384GiB,32,2", "--vms", "5,48GiB,8,1", "--vms", "12,4GiB,2"];
-    let screen = words(&run_assess(&cluster, "").stdout);
-    assert!(screen.contains("lack of GPUs") && !screen.contains("smaller"), "{screen}");
+    let screen =
+        words(&run_assess(&[&cluster[..], &["--platform", "vsphere"]].concat(), "").stdout);
+    assert!(screen.contains("too few GPUs are free") && !screen.contains("smaller"), "{screen}");
 }
 
 #[test]
@@ -113,8 +114,9 @@ fn the_advice_keeps_the_steps_until_the_hardware_arrives() {
 #[test]
 fn a_cluster_that_lacks_gpus_is_told_to_get_some() {
     for (hosts, vms, advice) in [
-        ("3,256GiB,32", "2,16GiB,4,1", "Add GPUs to the hosts"),
-        ("4,256GiB,32,1", "1,16GiB,4,2", "Add GPUs to the hosts"),
+        ("3,256GiB,32", "2,16GiB,4,1", "Add 1 GPU partition to each host"),
+        ("4,256GiB,32,1", "1,16GiB,4,2", "Add 1 GPU partition to each host"),
+        ("3,256GiB,32", "1,16GiB,4,9", "Add GPUs to the hosts"),
         ("2,256GiB,32,2", "4,16GiB,4,1", "with 2 GPU partitions"),
     ] {
         let arguments = ["--platform", "vsphere", "--hosts", hosts, "--vms", vms];

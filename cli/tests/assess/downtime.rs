@@ -142,13 +142,13 @@ fn lost_quorum_is_named_even_if_memory_is_short_too() {
 }
 
 #[test]
-fn the_typical_vm_has_the_most_common_size_or_else_the_median() {
+fn the_typical_vm_has_the_median_memory() {
     for (sizes, typical) in [
         (&[(1, 2), (1, 96), (1, 12), (1, 6), (1, 20)][..], 12),
         (&[(2, 96), (2, 4), (2, 10)], 10),
-        (&[(2, 96), (2, 4), (1, 10), (1, 6)], 10),
-        (&[(3, 96), (2, 4), (2, 10)], 96),
-        (&[(2, 4), (2, 10)], 10),
+        (&[(2, 96), (2, 4), (1, 10), (1, 6)], 6),
+        (&[(3, 96), (2, 4), (2, 10)], 10),
+        (&[(2, 4), (2, 10)], 4),
     ] {
         let vms = sizes.iter().map(|(count, gib)| format!(" --vms {count},{gib}GiB,2"));
         let line = format!("--hosts 4,768GiB,64{}", vms.collect::<String>());

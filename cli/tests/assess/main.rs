@@ -45,6 +45,7 @@ mod subcommands;
 #[cfg(unix)]
 mod suggestions;
 mod support;
+mod supported_designs;
 mod typed;
 mod update;
 mod what_if;

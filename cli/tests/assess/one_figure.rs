@@ -78,8 +78,8 @@ fn a_typed_cluster_gets_no_counts_for_its_hosts() {
                    --vms 6,16GiB,4 --vms 1,48GiB,8 --set storage.kind=ceph";
     let [brief, advice] =
         ["", "--advice"].map(|option| ask(&format!("assess {cluster} {option}"), ""));
-    assert!(brief.contains("19 VMs, or 27 if you plan"), "{brief}");
-    assert!(!brief.contains("27 on host") && !advice.contains("27 on host"), "{advice}");
+    assert!(brief.contains("9 VMs, or 13 if you plan"), "{brief}");
+    assert!(!brief.contains("13 on host") && !advice.contains("13 on host"), "{advice}");
 }
 
 #[test]

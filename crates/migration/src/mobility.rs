@@ -77,10 +77,10 @@ pub struct Mobility {
 
 impl Mobility {
     /// The properties of a VM that an administrator moves.
-    pub fn new(group: &VmGroup) -> Mobility {
+    pub fn new(group: &VmGroup, platform: PlatformId) -> Mobility {
         Mobility {
             is_stopped: group.power == Power::Stopped,
-            restarts_to_move: group.restarts_to_move,
+            restarts_to_move: group.moves_by_restart(platform),
             is_saved_by_drain: false,
             lacks_saved_state: false,
         }
@@ -91,7 +91,7 @@ impl Mobility {
     pub fn in_drain(group: &VmGroup, platform: PlatformId) -> Mobility {
         let saves_low = platform.failover().drains_low_by_quick.value;
         let is_saved_by_drain = saves_low && group.priority >= Priority::Low;
-        Mobility { is_saved_by_drain, ..Mobility::new(group) }
+        Mobility { is_saved_by_drain, ..Mobility::new(group, platform) }
     }
 
     /// The same VM under the plan's cluster manager. KubeVirt cannot save a VM, so it restarts it.
@@ -174,7 +174,9 @@ pub fn vms_to_prepare(plan: &Plan, step: Preparation) -> Vec<&VmGroup> {
         Preparation::UpdateTarget => Vec::new(),
         Preparation::CheckCpu if cpu_compatibility(plan) != CpuCompatibility::No => Vec::new(),
         Preparation::CheckCpu => running
-            .filter(|vm| !vm.limited_by.processor_compatibility && !vm.restarts_to_move)
+            .filter(|vm| {
+                !vm.limited_by.processor_compatibility && !vm.moves_by_restart(plan.platform)
+            })
             .collect(),
     }
 }

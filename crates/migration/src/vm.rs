@@ -111,7 +111,7 @@ impl VmInputs {
             writer: Writer::from_workload(&workload, assigned),
             boot: workload.boot.value,
             restarts: group.restarts(),
-            restarts_to_move: group.restarts_to_move,
+            restarts_to_move: group.moves_by_restart(platform),
             is_bound: group.is_bound() && !group.is_held_by_image(),
             disks: VmDisks::new(group),
             rest: (!is_fully_specified).then_some(FinalCopyEstimate {

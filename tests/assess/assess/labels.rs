@@ -72,7 +72,8 @@ fn an_amount_is_used_up_like_gpu_partitions() {
     let mut deciding = 0;
     for seed in rotating(120) {
         let mut random = Random::new(seed);
-        let plain = random_plan(&mut random);
+        let platform = headroom_model::model::PlatformId::HyperV2025;
+        let plain = Plan { platform, ..random_plan(&mut random) };
         let (mut labeled, mut with_gpus) = (plain.clone(), plain.clone());
         // The first VM of each host needs one.
         for index in 0..plain.hosts.len() {

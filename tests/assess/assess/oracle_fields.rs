@@ -10,7 +10,7 @@ use serde_json::Value;
 use test_support::oracle::fields::{COVERED, IRRELEVANT};
 use test_support::oracle::{Case, Random};
 
-const SCHEMA: &str = include_str!("../../../docs/schema/plan-v10.schema.json");
+const SCHEMA: &str = include_str!("../../../docs/schema/plan-v11.schema.json");
 
 /// The dotted path of every field in the plan schema.
 fn schema_fields() -> BTreeSet<String> {

@@ -51,7 +51,7 @@ fn change(site: &mut Site, random: &mut Random) -> Change {
         }
         2 => {
             site.add_vm("new-vm1", 16, "");
-            Change::AddVms { count: 1, memory_mib: 16 << 10, vcpus: 2 }
+            Change::AddVms { count: 1, memory_mib: 16 << 10, vcpus: 2, gpus: None }
         }
         3 => {
             site.hosts[position].gib = 192;
@@ -65,7 +65,7 @@ fn change(site: &mut Site, random: &mut Random) -> Change {
                 has_rare,
                 ..Host::default()
             });
-            Change::AddHosts { count: 1, memory_mib: 128 << 10, cores: 32 }
+            Change::AddHosts { count: 1, memory_mib: 128 << 10, cores: 32, gpus: None }
         }
         5 => {
             site.hosts[position].is_drained = true;

@@ -24,7 +24,7 @@ fn try_change(plan: &Plan, change: Change) -> WhatIf {
 }
 
 fn add_vms(plan: &Plan, count: u32) -> WhatIf {
-    try_change(plan, Change::AddVms { count, memory_mib: 8192, vcpus: 2 })
+    try_change(plan, Change::AddVms { count, memory_mib: 8192, vcpus: 2, gpus: None })
 }
 
 fn fixes(plan: &Plan) -> Vec<String> {

@@ -246,6 +246,7 @@ fn kubevirt_has_its_own_connections_and_no_setting_for_them() {
 #[test]
 fn a_vm_with_a_gpu_partition_gets_no_smb() {
     let mut plan = Network { adapters: 2, ..Network::new(HyperV, "Compression", 25) }.plan();
+    plan.platform = headroom_model::model::PlatformId::HyperV2025;
     assert!(answer(&plan).1.contains("SMB"));
     plan.hosts.iter_mut().for_each(|host| host.gpu_parts = Some(4));
     plan.vms.iter_mut().for_each(|vm| vm.gpu_parts = 1);

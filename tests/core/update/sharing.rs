@@ -79,7 +79,7 @@ fn a_vm_keeps_its_rank_between_the_members_of_a_group() {
 #[test]
 fn hidden_names_do_not_change_the_effect_of_a_new_host() {
     let enlarged = |plan: &Plan| {
-        let change = Change::AddHosts { count: 1, memory_mib: 32 << 10, cores: 16 };
+        let change = Change::AddHosts { count: 1, memory_mib: 32 << 10, cores: 16, gpus: None };
         report_numbers(&what_if(plan, &[change], Effort::INTERACTIVE).unwrap().plan)
     };
     for seed in seeds(&[], 12) {

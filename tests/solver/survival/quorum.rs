@@ -286,15 +286,20 @@ fn offline_and_failed_hosts_affect_witness_equally() {
 }
 
 #[test]
-fn disk_witness_is_assumed_to_be_in_a_site() {
+fn a_disk_witness_fails_only_in_a_specified_site() {
     let _wording = wording::snapshot!();
     let mut plan = sites(PlatformId::HyperV2022, &[4, 4]);
     plan.policy.witness = Some(Witness::Disk);
+    assert_eq!(
+        assessment(&plan).ground.after(1).votes,
+        headroom_solver::survival::Health::IfElsewhere
+    );
+    plan.policy.witness_place = plan.hosts[0].fault_domain.clone().map(WitnessPlace::FaultDomain);
     wording::check(&assert_tolerance(&plan, Some(0), Some(0), Status::Broken), &["4", "9", "5"]);
     let result = assessment(&plan);
     let text = verdict(result.capacity_only());
     let advice = text.next.unwrap();
-    wording::check(&advice, &["5", "9"]);
+    wording::check(&advice, &["1"]);
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
     assert_tolerance(&plan, Some(1), Some(1), Status::Ok);
     // A cloud witness is outside all fault domains.
@@ -303,14 +308,14 @@ fn disk_witness_is_assumed_to_be_in_a_site() {
     assert_tolerance(&plan, Some(1), Some(1), Status::Ok);
 }
 
-/// Azure Local defaults to a cloud witness, but disk-only quorum uses a disk, which is in one of
+/// Azure Local defaults to a cloud witness, but disk-only quorum uses a disk, which may be in one of
 /// the sites.
 #[test]
-fn disk_only_quorum_assumes_disk_is_in_a_site() {
+fn disk_only_quorum_depends_on_the_site_of_the_disk() {
     let _wording = wording::snapshot!();
     let mut plan = sites(PlatformId::AzureLocal, &[1, 1]);
     plan.policy.quorum = Some(QuorumRule::DiskOnly);
-    assert_tolerance(&plan, Some(0), Some(0), Status::Broken);
+    assert_tolerance(&plan, Some(0), Some(0), Status::Unknown);
     let result = assessment(&plan);
     let advice = verdict(result.capacity_only()).next.unwrap();
     wording::record(&advice);

@@ -122,6 +122,8 @@ fn host_failure_does_not_imply_site_failure() {
     for (host, site) in plan.hosts.iter_mut().zip(["A", "B"]) {
         host.fault_domain = Some(site.to_owned());
     }
+    plan.policy.witness_place =
+        Some(headroom_model::model::WitnessPlace::FaultDomain("A".to_owned()));
     let solved = assessment(&plan);
     wording::check(&failure_text(&solved, 0), &["h0", "h1"]);
     let json = restart_plans(&plan);
@@ -130,8 +132,8 @@ fn host_failure_does_not_imply_site_failure() {
     let events: Vec<(&str, &str)> = rows.iter().map(|row| (&*row.lost, row.what)).collect();
     let stops = "is down: the cluster stops";
     let (site_a, site_b) = ("A (h0)", "B (h1)");
-    let (sites, hosts) = events.split_at(4);
-    assert_eq!(sites, [(site_a, stops), (site_a, stops), (site_b, stops), (site_b, stops)]);
+    let (sites, hosts) = events.split_at(3);
+    assert_eq!(sites, [(site_a, stops), (site_a, stops), (site_b, "restarts")]);
     assert_eq!(hosts, [("h0", "restarts"), ("h1", "restarts")]);
 }
 

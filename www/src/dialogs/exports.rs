@@ -70,7 +70,7 @@ fn commands(kind: &str) -> &'static [Command] {
 fn script_kind(kind: &str) -> Option<ScriptKind> {
     match kind {
         "placement" => Some(ScriptKind::Placement),
-        "moves" => Some(ScriptKind::Moves),
+        "fewest-moves" => Some(ScriptKind::Moves),
         "restart-preferences" => Some(ScriptKind::Preferences),
         _ => None,
     }
@@ -128,7 +128,7 @@ pub fn Exports(props: &ExportsProps) -> Html {
     };
     let group = |(index, name): (usize, &'static str)| {
         // Headroom's own moves would contradict those of the proposal.
-        let is_offered = |kind: &str| kind != "fewest-moves" || proposed.is_none();
+        let is_offered = |kind: &str| kind != "moves" || proposed.is_none();
         let kinds = KINDS.iter().filter(|(kind, _)| group_of(kind) == index && is_offered(kind));
         html! {
             <section>

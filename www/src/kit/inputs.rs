@@ -1,6 +1,6 @@
 //! Text inputs and their parsers, for forms that do not edit the open plan.
 
-pub use headroom_model::edit::typed::parse::{cpu_count, integer, memory};
+pub use headroom_model::edit::typed::parse::integer;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

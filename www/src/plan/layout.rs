@@ -198,7 +198,7 @@ fn applies(field: Field, plan: &Plan) -> bool {
         "policy.witness" | "policy.witnessPlace" => {
             has_quorum() && !plan.is_kubevirt() || has_kind(StorageKind::has_witness)
         }
-        "policy.twoNode" => facts.uses_corosync,
+        "policy.twoNode" => facts.uses_corosync || plan.platform_key() == "openshift",
         "hosts[].votes" => facts.uses_corosync || plan.control_plane().is_some(),
         "policy.controlPlaneNodes"
         | "policy.controlPlaneNodesElsewhere"
@@ -221,6 +221,8 @@ fn applies(field: Field, plan: &Plan) -> bool {
             plan.platform.is_windows()
         }
         "vms[].processorCompatibility" => plan.policy.processor_compatibility == Some(false),
+        "storage.mirrored" => has_kind(|kind| kind == StorageKind::External),
+        "storage.hostRebuildSpace" => has_kind(|kind| kind == StorageKind::StorageSpacesDirect),
         "hosts[].cephMonitor" | "storage.tieBreaker" => has_kind(|kind| kind == StorageKind::Ceph),
         "vms[].antiAffinityBy" => vm.is_some_and(|vm| vm.anti_affinity.is_some()),
         "vms[].affinityBy" => vm.is_some_and(|vm| vm.affinity.is_some()),

@@ -21,7 +21,7 @@ use super::grouped::grouped;
 use crate::shared::Shared;
 
 /// The label of the sentences on an option with its first fix.
-const AFTER_FIX: &str = "With its fix";
+const INCLUDED_FIX: &str = "Included change";
 
 /// Labels with their texts.
 pub type Labeled = Vec<(String, String)>;
@@ -107,18 +107,25 @@ impl SizingAnswer {
         if is_today {
             return Some(answer);
         }
-        let plans = [fit.plan()].into_iter().chain(&columns.further_clusters);
-        answer.clusters = plans.map(named_by_platform).collect();
         let fix = lists_items.then(|| overview.choices().into_iter().next()).flatten();
         let items =
             if lists_items { option_items(columns, fit, overview, fix) } else { Vec::new() };
+        // An option is bought with its fix, so all figures describe that cluster.
+        let fixed = fix.map(|fix| fit.after_fix(fix));
+        let fixed_analysis = fixed.as_ref().map(|fit| Analysis::for_plan(fit.plan()));
+        let fix = fix.map(|fix| ChoiceText::new(fix, overview));
+        let fit = fixed.as_ref().unwrap_or(fit);
+        let overview = fixed_analysis.as_ref().unwrap_or(&analysis).overview()?;
+        if let Some(fix) = &fix {
+            answer.overview = OptionFigures::new(columns, fit, overview);
+            answer.lines.push((INCLUDED_FIX.to_owned(), format!("{}.", fix.title)));
+        }
+        let plans = [fit.plan()].into_iter().chain(&columns.further_clusters);
+        answer.clusters = plans.map(named_by_platform).collect();
         let (source, clusters) =
             (SourceCluster::new(fit.plan()), (fit, &columns.further_clusters[..]));
         let row = ClusterRow::from_fit(&source, clusters, columns.price(fit), overview);
-        answer.lines.extend(
-            fix.map(|fix| (AFTER_FIX.to_owned(), after_fix(&ChoiceText::new(fix, overview)))),
-        );
-        answer.parts.push(Part { row, fix: fix.map(|fix| ChoiceText::new(fix, overview)), items });
+        answer.parts.push(Part { row, fix, items });
         answer.placement = placement_table(overview).map(Block::Table);
         answer.add_brief(FitBrief::beside_table(fit, overview, AdviceName::Section));
         if let Some(sizing) = &columns.count {
@@ -162,7 +169,7 @@ impl SizingAnswer {
             });
             grouped(texts, answers.len())
         };
-        let steps = [AFTER_FIX, SET_UP, CONVERSION].into_iter().flat_map(|step| {
+        let steps = [INCLUDED_FIX, SET_UP, CONVERSION].into_iter().flat_map(|step| {
             let texts = sentences(&|answer| {
                 answer
                     .lines
@@ -230,15 +237,6 @@ impl SizingAnswer {
         }
         Some(())
     }
-}
-
-fn after_fix(fix: &ChoiceText) -> String {
-    format!(
-        "{}. {} Room for more VMs: {}. The other figures, and the conversion, are without this change.",
-        fix.title,
-        fix.outcome(),
-        fix.headroom_cell()
-    )
 }
 
 /// The assumptions that all these clusters have. The others would fill pages.

@@ -299,7 +299,7 @@ impl Routes<'_> {
         for count in [1, vms / 2, vms, vms + 1].into_iter().filter(|count| *count > 0) {
             let result = what_if(
                 self.plan,
-                &[Change::AddVms { count, memory_mib, vcpus }],
+                &[Change::AddVms { count, memory_mib, vcpus, gpus: None }],
                 Effort::THOROUGH,
             )
             .expect("a result");
@@ -316,8 +316,13 @@ impl Routes<'_> {
                 "{sentence}"
             );
             if count >= vms {
-                let request =
-                    AddVms(vec![NewVms { name: String::new(), count, memory_mib, vcpus }]);
+                let request = AddVms(vec![NewVms {
+                    name: String::new(),
+                    count,
+                    memory_mib,
+                    vcpus,
+                    gpus: None,
+                }]);
                 assert_eq!(
                     run_sync(request, self.plan).expect("a result").headline.text(),
                     sentence

@@ -25,6 +25,8 @@ pub struct NewVms {
     pub count: u32,
     pub memory_mib: u32,
     pub vcpus: u32,
+    /// `None` selects as many as the present VMs have.
+    pub gpus: Option<u32>,
 }
 
 /// Checks whether these VMs can be added. If that needs a fix, each fix found produces a partial
@@ -45,6 +47,7 @@ impl WorkerRequest for AddVms {
             count: row.count,
             memory_mib: row.memory_mib,
             vcpus: row.vcpus,
+            gpus: row.gpus,
         };
         let changes: Vec<Change> = self.0.iter().map(change).collect();
         let names: Vec<&str> = self.0.iter().map(|row| row.name.as_str()).collect();

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use headroom_model::edit::copies::{Purpose, copy_host, copy_vm};
 use headroom_model::edit::references::follow_renames;
 use headroom_model::edit::resolve_note;
 use headroom_model::model::{
@@ -47,7 +48,7 @@ pub enum Edit {
     Assign(RuleId, Vec<usize>, bool),
     /// Marks an import note as resolved. It stays in the plan, so that an update recognizes it.
     ResolveNote(usize),
-    /// Sets the VM size in which headroom is counted. `None` selects the most common size.
+    /// Sets the VM size in which headroom is counted. `None` selects the median size.
     SetProbe(Option<ProbeVm>),
     /// Sets the monthly growth in the number of VMs. `None` means no growth.
     SetGrowth(Option<Percent>),
@@ -155,7 +156,7 @@ fn remove<T>(rows: &mut Vec<T>, index: usize) {
 
 fn add_host(plan: &mut Plan) {
     let mut host = match plan.hosts.last() {
-        Some(last) => HostGroup { count: 1, ..last.clone() },
+        Some(last) => HostGroup { count: 1, ..copy_host(last, &last.name) },
         None => HostGroup::new("host1", Memory::from_gib(256), 32),
     };
     host.name = unused_host_name(plan, &host);
@@ -164,7 +165,7 @@ fn add_host(plan: &mut Plan) {
 }
 
 fn duplicate_host(plan: &mut Plan, index: usize) {
-    if let Some(mut host) = plan.hosts.get(index).cloned() {
+    if let Some(mut host) = plan.hosts.get(index).map(|host| copy_host(host, &host.name)) {
         host.name = unused_host_name(plan, &host);
         plan.hosts.insert(index + 1, host);
         headroom_model::edit::admit_hosts(plan, index + 1..index + 2);
@@ -178,9 +179,9 @@ fn add_vm(plan: &mut Plan) {
 }
 
 fn duplicate_vm(plan: &mut Plan, index: usize) {
-    if let Some(mut vm) = plan.vms.get(index).cloned() {
-        vm.name = unused_vm_name(plan, &vm);
-        plan.vms.insert(index + 1, vm);
+    if let Some(vm) = plan.vms.get(index) {
+        let copy = copy_vm(vm, &unused_vm_name(plan, vm), Purpose::Duplicate);
+        plan.vms.insert(index + 1, copy);
     }
 }
 
@@ -234,6 +235,14 @@ fn unused_vm_name(plan: &Plan, template: &VmGroup) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_duplicate_keeps_its_demands_but_not_its_id() {
+        let mut plan = crate::example::plan();
+        (plan.vms[0].ids, plan.vms[0].gpu_parts) = (vec!["vm:240".to_owned()], 2);
+        duplicate_vm(&mut plan, 0);
+        assert_eq!((plan.vms[1].id(0), plan.vms[1].gpu_parts), (None, 2));
+    }
     use headroom_model::model::PlatformId;
 
     #[test]

@@ -8,6 +8,7 @@
 
 use headroom_assess::assess::Assessment;
 use headroom_model::edit::BuiltStorage;
+use headroom_model::edit::copies::copy_host;
 use headroom_model::edit::{admit_hosts, move_to};
 use headroom_model::model::{
     Disk, FailureUnit, HostGroup, HostState, NEW_HOST_PREFIX, PlacementRule, Plan, RuleKind,
@@ -58,15 +59,11 @@ pub fn with_hosts(plan: &Plan, template: &HostGroup, count: u32) -> Plan {
     let mut plan = plan.clone();
     for location in locations.into_iter().filter(|location| location.added > 0) {
         plan.hosts.push(HostGroup {
-            name: fresh_host_name(&plan, NEW_HOST_PREFIX),
             count: location.added,
             // A host without a fault domain forms one of its own.
             fault_domain: location.fault_domain.filter(|_| !needs_domains),
             site: location.site,
-            votes: None,
-            ceph_monitor: None,
-            failover_only: false,
-            ..template.clone()
+            ..copy_host(template, &fresh_host_name(&plan, NEW_HOST_PREFIX))
         });
     }
     storage.restore(&mut plan);
@@ -179,18 +176,13 @@ pub fn with_hosts_in(
         } else {
             domain_member.and_then(|group| group.site.clone())
         };
+        let name =
+            fresh_host_name(&plan, &format!("{NEW_HOST_PREFIX}-{}", domain.replace(' ', "-")));
         plan.hosts.push(HostGroup {
-            name: fresh_host_name(
-                &plan,
-                &format!("{NEW_HOST_PREFIX}-{}", domain.replace(' ', "-")),
-            ),
             count: *count,
             fault_domain: (!is_site).then(|| domain.clone()),
             site,
-            votes: None,
-            ceph_monitor: None,
-            failover_only: false,
-            ..template.clone()
+            ..copy_host(template, &name)
         });
     }
     storage.restore(&mut plan);
@@ -347,15 +339,12 @@ pub(crate) fn is_in_service(group: &HostGroup) -> bool {
 /// The group without its name, count, location and price, so that hosts of one class compare equal.
 pub(super) fn class_of(group: &HostGroup) -> HostGroup {
     HostGroup {
-        name: String::new(),
         count: 1,
+        state: group.state,
         fault_domain: None,
         site: None,
         price: None,
-        votes: None,
-        ceph_monitor: None,
-        failover_only: false,
-        ..group.clone()
+        ..copy_host(group, "")
     }
 }
 

@@ -11,6 +11,7 @@ use headroom_assess::assess::addition::HeadroomLimit;
 use headroom_assess::assess::checks::cpu::{vcpus_and_cores, vcpus_by_load};
 use headroom_assess::assess::checks::{Check, OneMore};
 use headroom_model::base::code;
+use headroom_model::edit::copies::{CopiedDemands, like_present_vms};
 use headroom_model::model::{CheckKind, DiskBudget, FailureUnit, Plan, ProbeVm, Scheduler};
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::units::{CpuRatio, Percent};
@@ -28,6 +29,8 @@ pub struct VerifiedHeadroom {
     pub size: ProbeVm,
     /// The GPUs of each VM. `None` if no VM of the plan needs one.
     pub gpus: Option<u32>,
+    /// The reservations and labels of each VM.
+    pub demands: CopiedDemands,
     /// The number of VMs.
     pub vms: u32,
     /// The check that does not pass with one more VM, if one was found.
@@ -83,8 +86,10 @@ impl VerifiedHeadroom {
             |_: &Percent| vcpus_by_load(plan, cluster).is_some_and(|max| vcpus > max);
         let has_one_size =
             cluster.vms.iter().all(|vm| vm.claim.demand[Dimension::Memory] == each_kib);
+        let added = like_present_vms(plan, size);
         VerifiedHeadroom {
-            gpus: plan.needs_gpus().then(|| plan.gpus_of_new_vm(size)),
+            gpus: plan.needs_gpus().then_some(added.gpu_parts),
+            demands: CopiedDemands::new(plan, &added),
             cpu_targets: (
                 plan.policy.vcpu_target.filter(exceeds_ratio),
                 plan.policy.cpu_target.filter(exceeds_load),
@@ -227,7 +232,12 @@ impl ChosenHosts {
 
 fn additions(size: ProbeVm, count: u32) -> Vec<Change> {
     let memory_mib = u32::try_from(size.memory.kib().div_ceil(1024)).unwrap_or(u32::MAX);
-    Vec::from_iter((count > 0).then_some(Change::AddVms { count, memory_mib, vcpus: size.vcpus }))
+    Vec::from_iter((count > 0).then_some(Change::AddVms {
+        count,
+        memory_mib,
+        vcpus: size.vcpus,
+        gpus: None,
+    }))
 }
 
 /// How many VMs of this size the hosts can run after the largest failure.

@@ -9,6 +9,7 @@
 use std::collections::BTreeMap;
 
 use headroom_model::base::sorting::sort_by_key;
+use headroom_model::edit::copies::{Purpose, copy_vm};
 use headroom_model::model::bounds::MAX_VMS;
 use headroom_model::model::{Plan, Power, VmGroup};
 use headroom_model::units::Percent;
@@ -40,7 +41,8 @@ pub fn grown(plan: &Plan, per_month: Percent, months: u32) -> Plan {
     grown.pin_cpu_load();
     for (group, count) in plan.vms.iter().zip(copies_per_group(plan, added)) {
         if count > 0 {
-            grown.vms.push(copy_group(group, count));
+            let copy = copy_vm(group, &format!("further {}", group.name), Purpose::Growth);
+            grown.vms.push(VmGroup { count, ..copy });
         }
     }
     grown
@@ -93,21 +95,4 @@ fn take_nearest(by_size: &mut BTreeMap<u128, Vec<usize>>, wanted: u128) -> Optio
         by_size.remove(&kib);
     }
     Some((kib, group))
-}
-
-/// Copies of a group's VMs with the same size, permitted hosts and restart behavior, but without
-/// placement rules or a binding to a host.
-fn copy_group(group: &VmGroup, count: u32) -> VmGroup {
-    VmGroup {
-        name: format!("further {}", group.name),
-        count,
-        highly_available: group.highly_available && !group.host_bound,
-        current_hosts: Vec::new(),
-        anti_affinity: None,
-        affinity: None,
-        rules: Vec::new(),
-        ids: Vec::new(),
-        host_bound: false,
-        ..group.clone()
-    }
 }

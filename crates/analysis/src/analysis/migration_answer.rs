@@ -80,7 +80,10 @@ impl MigrationAnswer {
             Some(Outcome::Forced { .. } | Outcome::Slowed { .. }) => self.throttled_vms += count,
             _ => {}
         }
-        match (Mobility::new(&plan.vms[position]).managed_as(plan).kind(times), times.quick) {
+        match (
+            Mobility::new(&plan.vms[position], plan.platform).managed_as(plan).kind(times),
+            times.quick,
+        ) {
             (MoveKind::Live, _) => {
                 if plan.vms[position].has_virtual_gpu() {
                     self.gpu_vms += count;

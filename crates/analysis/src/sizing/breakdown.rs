@@ -223,9 +223,8 @@ impl SizedCluster<'_> {
         let (plan, assessment) = (&self.assessed.plan(), &self.assessed.assessment());
         let (raw, pool) = (specified_raw(plan)?, assessment.ground.data.as_ref()?.pools.first()?);
         // Only a host whose copies can be rebuilt needs spare space.
-        let (spares, usable) = (0..=assessment.target())
-            .rev()
-            .find_map(|failed| Some((u64::from(failed), pool.usable(failed)?)))?;
+        let (spares, usable) = pool.required_capacities(assessment.target()).last()?;
+        let spares = u64::from(spares);
         let survivors = plan.host_count() - spares;
         let reserve = pool.reserve(survivors as usize);
         let available = raw.times(survivors).minus(reserve);

@@ -64,10 +64,11 @@ pub(super) fn min_hosts(plan: &Plan) -> Option<Sourced<u32>> {
     Some((3, source))
 }
 
-/// The management VM of an Azure Local cluster, with its infrastructure volumes. Source: Microsoft's ODIN sizer.
+/// The management VM of an Azure Local cluster, with its infrastructure volumes. It has twice its memory,
+/// because an update runs two. Source: Microsoft's ODIN sizer.
 pub(super) fn resource_bridge(has_disks: bool) -> VmGroup {
     VmGroup {
         disk: has_disks.then_some(DiskSpace::from_gigabytes(276)),
-        ..VmGroup::new(RESOURCE_BRIDGE, Memory::from_gib(8), 4)
+        ..VmGroup::new(RESOURCE_BRIDGE, Memory::from_gib(16), 4)
     }
 }

@@ -20,7 +20,7 @@ use headroom_solver::cluster::Dimension;
 use super::breakdown::{Line, breakdown};
 use super::errors::no_vms;
 use super::limit::{Limit, Resource, demand};
-use super::needs::{Constraint, Need};
+use super::needs::Need;
 use super::onto::decisive_reserved_cores;
 use super::prices::{cost, licensed_cores};
 use super::request::Request;
@@ -33,6 +33,7 @@ use super::totals::counted_space;
 use super::trial::TrialOutcome;
 use super::verify::verify;
 use super::workload::Workload;
+use super::{large_vms, support};
 use crate::advice::recommendation::Assessed;
 use crate::capacity::memory_sum::MemorySum;
 
@@ -87,6 +88,7 @@ pub struct Design {
     /// The results for each of `clusters`.
     assessments: Vec<Assessment>,
     minimum_needs_placement: bool,
+    has_large_vm_rule: bool,
     /// [`Design::verdict`], once it was asked for.
     verdict: OnceLock<Summary>,
 }
@@ -118,20 +120,9 @@ pub struct StorageDesign {
 }
 
 impl Design {
-    /// The label of the row in `needs` that sets the host count, or else of the limiting resource.
-    pub fn limit_label(&self) -> &'static str {
-        let memory_needs = self.needs.iter().filter(|need| need.resource == Resource::Memory);
-        let largest = memory_needs.max_by_key(|need| {
-            (
-                need.constraint == Constraint::Placement,
-                need.hosts,
-                need.constraint == Constraint::Memory,
-            )
-        });
-        match largest.filter(|_| self.limit.resource == Resource::Memory) {
-            Some(need) => need.constraint.label(),
-            None => self.limit.resource.label(),
-        }
+    /// Whether the hosts pass because the largest VMs have a restart priority or a placement.
+    pub fn has_large_vm_rule(&self) -> bool {
+        self.has_large_vm_rule
     }
 
     /// Whether the bare minimum passes only in another placement than the even spread.
@@ -194,12 +185,19 @@ impl Design {
         // A sizing needs the status, but neither the headroom nor failures beyond the target.
         let effort = Effort { tries: 0, counts: false, failures: 1, ..effort };
         let mut results = size_clusters(&template.plan, &template.goal, effort)?;
+        let mut large_vm_note = None;
         let verdicts = results.iter_mut().map(|result| {
             let sized = verify(result, &template, &workload.gaps, effort)?;
+            if result.trial.has_large_vm_rule {
+                large_vm_note
+                    .get_or_insert_with(|| large_vms::note(sized.plan(), sized.assessment()));
+            }
+            let sized =
+                if template.assumes_support { support::restore(&sized, effort)? } else { sized };
             super::control_plane::restore(sized, &template.plan, effort)
         });
         let verdicts: Vec<Assessed> = verdicts.collect::<Result<_, _>>()?;
-        verdicts.iter().try_for_each(|cluster| super::vendor_limits::check(cluster.plan()))?;
+        verdicts.iter().try_for_each(|cluster| support::require(cluster.plan()))?;
         sort_by_key(&mut results, |result| Reverse(result.hosts()));
         let hosts = verdicts.iter().map(|cluster| cluster.plan().host_count()).sum();
         let is_undecided = confirmed_hosts(&results).is_none();
@@ -226,6 +224,7 @@ impl Design {
             is_undecided,
             bare_minimum,
             minimum_needs_placement: bare.iter().flatten().any(is_placed),
+            has_large_vm_rule: large_vm_note.is_some(),
             verdict: OnceLock::new(),
             minimums: minimums(&needs, &limit, hosts),
             limit,
@@ -252,7 +251,7 @@ impl Design {
             scheduler: all_clusters().find_map(|cluster| cluster.plan().policy.scheduler),
             needs_witness: all_clusters().any(needs_witness),
             parameters: template.parameters,
-            notes: template.notes.into_iter().chain(without_rules).collect(),
+            notes: large_vm_note.into_iter().chain(template.notes).chain(without_rules).collect(),
             clusters: verdicts.iter().map(|cluster| cluster.plan().clone()).collect(),
             assessments: verdicts.into_iter().map(|cluster| cluster.assessment).collect(),
         })

@@ -20,10 +20,11 @@ use headroom_solver::cluster::{Cluster, Dimension};
 
 use super::errors::{impossible, no_vms};
 use super::limit::{Limit, Resource, demand};
-use super::restart::{hosts_for_largest_vm, hosts_for_rules};
+use super::restart::hosts_for_rules;
+use super::rooms;
 use super::storage::{Skeleton, specified_raw};
 use super::template::Goal;
-use super::{rooms, vendor_limits};
+use headroom_assess::assess::checks::support::max_raw_per_host;
 
 /// A constraint on the number of hosts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -31,8 +32,6 @@ use super::{rooms, vendor_limits};
 pub enum Constraint {
     /// The sum of the VMs' memory.
     Memory,
-    /// The free memory that the largest VM needs on one host to restart.
-    LargestVm,
     /// The largest anti-affinity rule.
     Rules,
     /// The vCPU-to-core ratio.
@@ -72,7 +71,6 @@ impl Constraint {
     fn facts(self) -> (&'static str, &'static str, Resource) {
         match self {
             Constraint::Memory => ("memory", "Memory", Resource::Memory),
-            Constraint::LargestVm => ("largest-vm", "Largest VM", Resource::Memory),
             Constraint::Rules => ("rules", "Anti-affinity", Resource::Rules),
             Constraint::CpuRatio => ("cpu-ratio", "CPU by ratio", Resource::Cpu),
             Constraint::CpuLoad => ("cpu-load", "CPU by load", Resource::Cpu),
@@ -127,14 +125,6 @@ pub(super) fn largest(needs: &[Need]) -> Option<&Need> {
 /// The needs of a plan with one host, whose cluster is `cluster`.
 pub(super) fn needs(plan: &Plan, cluster: &Cluster, goal: &Goal) -> Result<Vec<Need>, Problem> {
     let mut needs = needs_from_totals(plan, cluster)?;
-    if goal.has_margin && plan.policy.target < Some(Percent::HUNDRED) {
-        let by_memory = needs.first().map_or(0, |need| need.hosts);
-        let largest_vm_need =
-            hosts_for_largest_vm(plan, cluster).filter(|(hosts, _)| *hosts > by_memory);
-        needs.extend(
-            largest_vm_need.map(|(hosts, reason)| Need::new(Constraint::LargestVm, hosts, reason)),
-        );
-    }
     needs.extend(
         hosts_for_rules(plan, cluster.failures, goal.has_margin)
             .map(|(hosts, reason)| Need::new(Constraint::Rules, hosts, reason)),
@@ -268,7 +258,7 @@ fn storage_needs(plan: &Plan, skeleton: &mut Skeleton, goal: &Goal) -> Result<Ve
         return Ok(vec![protection]);
     }
     let Some(raw) = specified_raw(plan) else {
-        let by_vendor = vendor_limits::max_raw_per_host(plan).and_then(|most| {
+        let by_vendor = max_raw_per_host(plan).and_then(|most| {
             let hosts =
                 Skeleton::with_raw(plan, most).hosts_for_space(min_hosts, goal.has_margin)?;
             let reason =
@@ -289,7 +279,7 @@ fn storage_needs(plan: &Plan, skeleton: &mut Skeleton, goal: &Goal) -> Result<Ve
     let failures = EffectivePolicy::from_plan(plan).tolerate.value;
     let fewer = hosts - rooms::step(plan);
     let shortage_reason = skeleton.pool(fewer).filter(|_| hosts > min_hosts).and_then(|pool| {
-        let usable = (0..=failures).filter_map(|failed| pool.usable(failed)).min()?;
+        let usable = pool.required_capacities(failures).map(|(_, usable)| usable).min()?;
         let (usable, margin) = match pool.usable_with_a_lost_drive().filter(|less| *less < usable) {
             Some(less) => (less, "and still rebuild a failed drive"),
             None => (usable, "with the margins"),

@@ -62,10 +62,7 @@ pub(super) fn size_clusters(
         if clusters > if is_per_cluster { 1 } else { cluster.units.len() as u64 } {
             return Err(no_cluster_error(plan, &need.limit(host_limit)));
         }
-        // The largest VM is in only one of the clusters.
-        if need.constraint != Constraint::LargestVm {
-            min_clusters = min_clusters.max(clusters);
-        }
+        min_clusters = min_clusters.max(clusters);
     }
     let (min_clusters, mut clusters) = (min_clusters as u32, min_clusters as u32);
     loop {

@@ -31,7 +31,7 @@ use super::reserve::follow_present;
 use super::storage::{Skeleton, choose_protection, specified_raw};
 use super::totals::counted_space;
 use super::workload::Workload;
-use super::{rooms, vendor_limits};
+use super::{rooms, support};
 
 const REQUESTED: &str = "Your input";
 const FROM_PLAN: &str = "The plan";
@@ -64,6 +64,8 @@ pub(super) struct Template {
     pub goal: Goal,
     pub parameters: Vec<Parameter>,
     pub notes: Vec<String>,
+    /// Whether the plan confirms a finding only so that its hosts can be counted.
+    pub assumes_support: bool,
 }
 
 impl Template {
@@ -84,16 +86,17 @@ impl Template {
         plan.costs.years_of_use = request.license_years.or(plan.costs.years_of_use);
         let goal = Goal { has_margin: true, min_hosts: None, platform_vm: None };
         let notes = super::soft_rules::replace(&mut plan);
-        let mut template = Template { plan, goal, parameters: Vec::new(), notes };
+        let mut template =
+            Template { plan, goal, parameters: Vec::new(), notes, assumes_support: false };
         template.set_storage(request, details, workload)?;
-        template.set_rooms(request)?;
+        template.set_rooms(request);
         template.set_disk_space(request);
         template.set_memory(request, workload);
         template.set_cpu(request, details, workload);
         template.set_platform_needs(request);
         // Called only for its errors, such as a VM that does not fit on this host.
         single_host(&template.plan)?;
-        vendor_limits::check(&template.plan)?;
+        template.assumes_support = support::assume(&mut template.plan)?;
         template.add_witness()?;
         template.set_protection(request)?;
         template.set_monitors();
@@ -113,11 +116,16 @@ impl Template {
         plan.policy.tolerate = request.tolerate.or(plan.policy.tolerate);
         let goal = Goal { has_margin: false, min_hosts: None, platform_vm: None };
         let notes = super::soft_rules::replace(&mut plan);
-        let mut template = Template { plan, goal, parameters: Vec::new(), notes };
+        let mut template =
+            Template { plan, goal, parameters: Vec::new(), notes, assumes_support: false };
         template.set_storage(request, request.given_hosts, workload)?;
-        template.set_rooms(request)?;
+        template.set_rooms(request);
         template.set_platform_needs(request);
-        template.set_protection(request)?;
+        // The verdict reports a design that the platform does not support, whatever its protection.
+        let obstacle = template.plan.platform.room_support(template.plan.storage_kind()).obstacle;
+        if obstacle.is_none() || !rooms::has_rooms(&template.plan) {
+            template.set_protection(request)?;
+        }
         template.set_monitors();
         Ok(template)
     }
@@ -250,11 +258,10 @@ impl Template {
         Ok(())
     }
 
-    fn set_rooms(&mut self, request: &Request) -> Result<(), Problem> {
+    fn set_rooms(&mut self, request: &Request) {
         if rooms::has_rooms(&self.plan) {
-            rooms::complete(&mut self.plan, request.protection)?;
+            rooms::complete(&mut self.plan, request.protection);
         }
-        Ok(())
     }
 
     /// Gives two rooms the witness that lets either keep quorum. Fails if the platform has none.
@@ -456,7 +463,8 @@ fn resolve<T>(requested: Option<T>, from_plan: Option<T>, default: Sourced<T>) -
 
 /// The storage settings that apply to any type of storage.
 fn portable_storage(storage: &SharedStorage) -> SharedStorage {
-    SharedStorage { count_provisioned: storage.count_provisioned, ..SharedStorage::default() }
+    let SharedStorage { count_provisioned, host_rebuild_space, .. } = *storage;
+    SharedStorage { count_provisioned, host_rebuild_space, ..SharedStorage::default() }
 }
 
 /// The plan on a platform, without the settings that are specific to another one.

@@ -1,22 +1,25 @@
 //! Runs all checks on one host count, with the VMs spread evenly.
 //!
-//! If the sizing has no margin and the even spread does not pass, the placement search looks for
-//! another.
+//! If the even spread does not pass, the placement search looks for another. With margins, it does so only
+//! for large VMs.
 //!
 //! Invariant: a trial passes only if no check fails or is unconfirmed, and the data protection is
 //! complete. A scheduler that the plan specifies is changed only if it ignores memory.
 
+use headroom_assess::assess::Assessment;
+use headroom_assess::assess::addition::with_probes;
 use headroom_assess::assess::checks::{Check, CheckState};
 use headroom_assess::scheduler::search::Search;
 use headroom_assess::scheduler::{CheckedPlacement, Evidence};
 use headroom_model::base::problem::Problem;
-use headroom_model::model::{CheckKind, Plan, Scheduler};
+use headroom_model::model::{CheckKind, Plan, Priority, Scheduler};
 use headroom_model::settings::Effort;
 use headroom_model::settings::choices::Choice;
 use headroom_solver::packing::budget;
 use headroom_solver::placement::{self, Answer};
 use headroom_solver::survival::Verdict;
 
+use super::large_vms;
 use super::limit::{Limit, Resource};
 use super::storage::is_complete;
 use super::template::Goal;
@@ -45,6 +48,8 @@ type Known = (Option<Scheduler>, CheckedPlacement);
 pub(super) struct Trial {
     pub checked: Assessed,
     pub outcome: TrialOutcome,
+    /// Whether it passes because its large VMs have a priority or a placement.
+    pub has_large_vm_rule: bool,
     /// A storage deficiency that fails the trial even if the storage check passes.
     storage_fault: Option<String>,
 }
@@ -54,30 +59,90 @@ impl Trial {
     pub fn new(plan: &Plan, hosts: u32, goal: &Goal, effort: Effort) -> Result<Trial, Problem> {
         let mut plan = plan.clone();
         super::rooms::set_host_count(&mut plan, hosts);
+        plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
         let even = Trial::with_best_scheduler(plan.clone(), goal, effort, None)?;
-        let assessment = even.checked.assessment();
-        if goal.has_margin || assessment.placement_passes() || even.has_too_many_scenarios() {
-            return Ok(even);
+        let trial = even.with_large_vm_rule(&plan, goal, effort)?;
+        if goal.has_margin || trial.has_large_vm_rule {
+            return Ok(trial);
         }
+        trial.with_placement(&plan, goal, effort)
+    }
+
+    /// The plan of given hosts with the rule for its large VMs, if it needs one and then passes.
+    pub fn for_large_vms(
+        plan: &Plan,
+        goal: &Goal,
+        effort: Effort,
+    ) -> Result<Option<Trial>, Problem> {
+        let even = Trial::assess(plan, goal, effort, None)?;
+        Ok(Some(even.with_large_vm_rule(plan, goal, effort)?)
+            .filter(|trial| trial.has_large_vm_rule))
+    }
+
+    fn needs_placement(&self) -> bool {
+        !self.checked.assessment().placement_passes() && !self.has_too_many_scenarios()
+    }
+
+    /// Lets the large VMs restart first and keeps room for them, if the even spread passes only so.
+    fn with_large_vm_rule(
+        self,
+        plan: &Plan,
+        goal: &Goal,
+        effort: Effort,
+    ) -> Result<Trial, Problem> {
+        let assessment = self.checked.assessment();
+        let large = large_vms::groups(plan, &assessment.cluster);
+        if large.is_empty() || !self.needs_placement() {
+            return Ok(self);
+        }
+        let mut plan = plan.clone();
+        for group in large.into_iter().filter(|_| assessment.simulator.gains_from_priorities()) {
+            plan.vms[group].priority = Priority::High;
+        }
+        let passing = |plan: Plan| {
+            let even = Trial::with_best_scheduler(plan.clone(), goal, effort, None)?;
+            let trial = even.with_placement(&plan, goal, effort)?;
+            Ok::<_, Problem>(trial.checked.assessment().placement_passes().then_some(trial))
+        };
+        // The search ends at the first placement that passes, so it gets one more VM for which to leave room.
+        let mut found = None;
+        if let Some(Trial { checked, .. }) = passing(with_probes(&plan, 1))? {
+            let Assessment { cluster, placement, .. } = checked.assessment();
+            let mut roomy = placed(checked.plan(), cluster, placement);
+            roomy.vms.pop();
+            found = passing(roomy)?;
+        }
+        if found.is_none() {
+            found = passing(plan)?;
+        }
+        Ok(found.map_or(self, |found| Trial { has_large_vm_rule: true, ..found }))
+    }
+
+    /// The result of the placement search, if the even spread does not pass and that is no worse.
+    fn with_placement(self, plan: &Plan, goal: &Goal, effort: Effort) -> Result<Trial, Problem> {
+        if !self.needs_placement() {
+            return Ok(self);
+        }
+        let (even, assessment) = (&self, self.checked.assessment());
         let cluster = &assessment.cluster;
         let Answer::Placed(planned) =
             budget::trial(|| placement::plan(cluster, cluster.failures, effort))
         else {
-            return Ok(even);
+            return Ok(self);
         };
-        let found = Search::new(&assessment.simulator, cluster, effort.to_decide(&plan))
+        let found = Search::new(&assessment.simulator, cluster, effort.to_decide(plan))
             .place(Some(&planned.placement), None);
         // The search has checked its placement, with the scheduler of the even spread.
         let known =
             found.as_ref().map(|found| (even.checked.plan().policy.scheduler, found.checked()));
         let placement = found.map_or(planned.placement, |found| found.placement);
         let searched = Trial::with_best_scheduler(
-            placed(&plan, cluster, &placement),
+            placed(plan, cluster, &placement),
             goal,
             effort,
             known.as_ref(),
         )?;
-        Ok(if searched.outcome <= even.outcome { searched } else { even })
+        Ok(if searched.outcome <= even.outcome { searched } else { self })
     }
 
     /// Assesses the plan. If only the restart check does not pass, also tries the size-aware
@@ -157,7 +222,7 @@ impl Trial {
         } else {
             TrialOutcome::Passes
         };
-        Ok(Trial { checked, outcome, storage_fault })
+        Ok(Trial { checked, outcome, has_large_vm_rule: false, storage_fault })
     }
 
     /// Whether a simulation could not cover every failure. More hosts only add failures to simulate.

@@ -39,13 +39,20 @@ pub(super) fn verify(
         return Ok(initial);
     };
     let mut plan = size.trial.checked.plan().clone();
+    let had_rule = size.trial.has_large_vm_rule;
+    // The raised priorities stay in the plan.
+    let retry = |plan: &Plan, hosts| {
+        let mut trial = Trial::new(plan, hosts, &template.goal, effort)?;
+        trial.has_large_vm_rule |= had_rule;
+        Ok::<_, Problem>(trial)
+    };
     // Another scheduler mode may give the headroom without another host.
     for mode in SIZE_AWARE {
         if keeps_scheduler(&template.plan) || !plan.schedulers().contains(&mode) {
             continue;
         }
         plan.policy.scheduler = Some(mode);
-        let trial = Trial::new(&plan, hosts, &template.goal, effort)?;
+        let trial = retry(&plan, hosts)?;
         let assessed = assess_fully(&trial)?;
         if trial.outcome == TrialOutcome::Passes
             && exhausted_in_either(&trial, &assessed, effort)?.is_none()
@@ -55,7 +62,7 @@ pub(super) fn verify(
         }
     }
     plan.policy.scheduler = template.plan.policy.scheduler;
-    let larger = Trial::new(&plan, hosts + super::rooms::step(&plan), &template.goal, effort)?;
+    let larger = retry(&plan, hosts + super::rooms::step(&plan))?;
     let enlarged = assess_fully(&larger)?;
     if larger.outcome != TrialOutcome::Passes || exhausted_resource(enlarged.assessment()).is_some()
     {
@@ -77,7 +84,7 @@ fn exhausted_in_either(
         return Ok(Some(resource));
     }
     // An even spread is tested in the same way, with or without the hosts in the plan.
-    if trial.checked.assessment().basis == Basis::Planned {
+    if trial.checked.assessment().basis == Basis::Planned || trial.has_large_vm_rule {
         return Ok(None);
     }
     let mut unplaced = placed.plan().clone();

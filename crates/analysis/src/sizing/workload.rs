@@ -10,6 +10,7 @@ use headroom_assess::assess::blocking_rules::one_per_host_rules;
 use headroom_model::base::problem::Problem;
 use headroom_model::base::sorting::inserted;
 use headroom_model::base::words::counted;
+use headroom_model::edit::copies::{Purpose, copy_vm};
 use headroom_model::model::bounds::MAX_VMS;
 use headroom_model::model::{
     FailoverPolicy, FailureUnit, HostGroup, ImportNote, Plan, Priority, RuleKind, SharedStorage,
@@ -262,11 +263,14 @@ fn base_plan(source: &Plan, request: &Request) -> Plan {
         degraded_volumes: Vec::new(),
         apart: None,
         tie_breaker: None,
+        mirrored: None,
         place: None,
         replication_seconds: None,
         drive_letter_per_vm: None,
         ..storage.clone()
     };
+    plan.policy.required_labels.clone_from(&source.policy.required_labels);
+    plan.policy.ignored_labels.clone_from(&source.policy.ignored_labels);
     plan.assumed = source.current_assumptions();
     plan
 }
@@ -322,6 +326,8 @@ pub(super) fn demand_policy(source: &FailoverPolicy, request: &Request) -> Failo
         ha_enabled: source.ha_enabled.map(|_| true),
         search_budget: source.search_budget,
         scheduler: source.scheduler,
+        after_failure: source.after_failure,
+        support_confirmed: source.support_confirmed,
         control_plane_nodes: source.control_plane_nodes,
         control_plane_nodes_elsewhere: source.control_plane_nodes_elsewhere,
         ..FailoverPolicy::default()
@@ -345,15 +351,15 @@ pub(super) fn add_vms(plan: &mut Plan, source: &Plan, number: Option<u32>, hosts
     let rule_names: BTreeSet<&String> = inserted(rules.iter().map(|rule| &rule.name));
     let used_names: BTreeSet<String> = inserted(plan.vms.iter().flat_map(VmGroup::member_names));
     for vm in &source.vms {
-        let mut new = VmGroup::new(&vm.name, Memory::ZERO, vm.vcpus);
+        let mut new = copy_vm(vm, &vm.name, Purpose::Added);
         if vm.member_names().any(|name| used_names.contains(&name)) {
             new.name = format!("{}/{}", number.unwrap_or_default(), vm.name);
         }
-        (new.count, new.memory, new.memory_in_use) = (vm.count, vm.memory, vm.memory_in_use);
-        (new.cpu_reservation, new.memory_reservation) = (vm.cpu_reservation, vm.memory_reservation);
+        (new.memory, new.memory_in_use, new.cpu_load) = (vm.memory, vm.memory_in_use, vm.cpu_load);
+        // New hosts have no labels.
+        new.labels.retain(|_| hosts.iter().any(|host| !host.labels.is_empty()));
         // Priorities are ordered from `High` down, so this only turns `NoAutoStart` into `Low`.
         (new.power, new.priority) = (vm.power, vm.priority.min(Priority::Low));
-        (new.cpu_load, new.gpu_parts) = (vm.cpu_load, vm.gpu_parts);
         (new.restarts_to_move, new.workload) = (vm.restarts_to_move, vm.workload);
         (new.disk, new.disk_used) = (vm.disk, vm.disk_used);
         // The new cluster has one pool, so the listed disks are merged into one.

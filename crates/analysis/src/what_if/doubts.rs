@@ -24,7 +24,7 @@ impl WhatIf {
     pub fn doubts(&self) -> Vec<Doubt> {
         let (request, moved) = (&self.request, self.moved_without_preparation());
         let needs_capacity = request.new_vms > 0
-            || request.resizes_or_removes && !request.only_relieves
+            || !request.resizes.is_empty() && !request.only_relieves
             || !request.leaving.is_empty()
             || !request.failed.is_empty()
             || !moved.is_empty();

@@ -23,6 +23,7 @@ mod reboot;
 mod relocate;
 mod request;
 mod restarts;
+mod room;
 mod search;
 mod separated;
 pub mod step_times;
@@ -94,6 +95,8 @@ pub struct WhatIf {
     checked: Checked,
     original: Plan,
     rebooting: Option<Box<(Plan, Assessment)>>,
+    /// The changed plan in which the present VMs keep their assumed hosts, if `plan` spreads all VMs again.
+    placed: Option<Box<(Plan, Assessment)>>,
     rebooted: Vec<VmIndex>,
     down: Vec<String>,
     /// Those of `shut_down` that another host may run, with the reason why they cannot migrate.
@@ -188,6 +191,11 @@ impl WhatIf {
         let plan =
             relocate::without_provisional_hosts(&self.original, &self.plan, &self.request.moved);
         (self.request.new_vms == 0 || plan == self.plan).then_some(plan)
+    }
+
+    /// The cluster after exactly the listed steps.
+    pub fn after_steps(&self) -> (&Plan, &Assessment) {
+        self.placed.as_deref().map_or((&self.plan, &self.after), |(plan, after)| (plan, after))
     }
 
     /// The checked change that this result describes.
@@ -289,7 +297,7 @@ impl WhatIf {
             || self.before.capacity_only().verdict_on(0) == Verdict::Fails;
         let is_expected = self.request.new_vms > 0
             || is_misplaced && !self.request.leaving.is_empty()
-            || self.request.resizes_or_removes && !self.request.only_relieves
+            || !self.request.resizes.is_empty() && !self.request.only_relieves
             || before.status.recovers()
             || safety(after) < safety(before);
         self.is_possible()
@@ -349,6 +357,7 @@ impl WhatIf {
             after: checked.assessment().clone(),
             during_reboot: None,
             rebooting: None,
+            placed: None,
             reboot_obstacle: None,
             needed_in_maintenance: None,
             restarted: Vec::new(),
@@ -422,7 +431,7 @@ pub(crate) fn from_baseline(
     changes: &[Change],
     names: &[&str],
 ) -> Result<WhatIf, Problem> {
-    let mut result = apply(baseline, changes, names)?;
+    let mut result = room::leave_room(baseline, apply(baseline, changes, names)?, changes, names)?;
     let lacks_capacity = matches!(&result.obstacle, Some(Obstacle::Check(check)) if check.kind == CheckKind::Capacity);
     let basis = baseline.assessment.memory_comparison().map(|comparison| comparison.basis);
     if lacks_capacity && basis == Some(MemoryBasis::Configured) {
@@ -460,7 +469,10 @@ fn apply(baseline: Baseline, changes: &[Change], names: &[&str]) -> Result<WhatI
                     return Ok(WhatIf { new_vm_hosts: NewVmHosts::Chosen, ..filled });
                 }
                 (false, true) => return Ok(filled),
-                (true, true) if filled.new_vm_hosts == NewVmHosts::Emptiest => {}
+                (true, true) if filled.new_vm_hosts == NewVmHosts::Emptiest => {
+                    result.added = filled.added;
+                    result.placed = Some(Box::new((filled.plan, filled.after)));
+                }
                 (true, _) => result.new_vm_hosts = NewVmHosts::EvenSpread,
                 (false, false) => {}
             }
@@ -492,7 +504,7 @@ fn exceeds_headroom(baseline: Baseline, changes: &[Change]) -> bool {
         plan,
         &headroom_model::settings::EffectivePolicy::from_plan(plan),
     );
-    matches!(*changes, [Change::AddVms { count, memory_mib, vcpus }]
+    matches!(*changes, [Change::AddVms { count, memory_mib, vcpus, gpus: None }]
         if (u64::from(memory_mib), vcpus) == (probe.memory.kib().div_ceil(1024), probe.vcpus)
             && assessment.summary().status.recovers()
             && assessment.additions_up_to(plan, count) < count)

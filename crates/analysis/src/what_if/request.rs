@@ -2,11 +2,14 @@
 
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
+use headroom_model::base::sorting::set_of;
 use headroom_model::edit::Assignment;
+use headroom_model::edit::copies::{CopiedDemands, like_present_vms};
 use headroom_model::edit::names::find;
 use headroom_model::model::{HostGroup, HostState, Plan, ProbeVm, VmGroup, VmMemory};
 use headroom_model::units::Memory;
 
+use crate::advice::host_classes::most_common_host;
 use crate::advice::recommendation::Change;
 use crate::advice::recommendation::edit::{Departure, EditedPlan};
 
@@ -35,14 +38,19 @@ pub struct Request {
     pub new_vms: u64,
     /// Whether each change only lowers the demand or adds capacity, which is always possible.
     pub only_relieves: bool,
-    /// Whether a host or a VM is resized, or a VM is removed.
-    pub resizes_or_removes: bool,
     /// Each enlarged VM whose memory in use is known, with the added memory, all of which counts as in use.
     pub enlarged: Vec<(String, Memory)>,
     /// The first VM that gets less memory than it uses, with its use and its new size.
     pub too_small: Option<(String, [Memory; 2])>,
-    /// The most GPUs that a new VM counts with. `None` if no VM is added.
+    /// The most GPUs that a new VM is assumed to need. `None` if no VM is added without their number.
     pub new_vm_gpus: Option<u32>,
+    /// The other demands that new VMs copy, each combination once.
+    pub new_vm_demands: Vec<CopiedDemands>,
+    /// The GPUs that a new host is assumed to have. `None` if no host is added without their number.
+    pub new_host_gpus: Option<u32>,
+    /// The resizes of VMs and hosts, and the removals of VMs. With `true`, one frees capacity for the moves, and
+    /// so precedes them.
+    pub resizes: Vec<(Change, bool)>,
     /// Warnings about the changes themselves.
     pub warnings: Vec<Problem>,
 }
@@ -56,6 +64,13 @@ impl Request {
                 .map(|host| plan.host_label(host).to_owned())
                 .collect()
         };
+        let is_resize = |change: &&Change| {
+            matches!(
+                change,
+                Change::ResizeHost { .. } | Change::ResizeVm { .. } | Change::RemoveVm { .. }
+            )
+        };
+        let demands = set_of(edited.new_vms.iter().map(|vm| CopiedDemands::new(plan, vm)));
         Request {
             failed: labels(Departure::Fail),
             drained: labels(Departure::Drain),
@@ -72,12 +87,11 @@ impl Request {
             new_vms: edited.new_vms.iter().map(|vm| u64::from(vm.count)).sum(),
             only_relieves: !changes.is_empty()
                 && changes.iter().all(|change| relieves(plan, change)),
-            resizes_or_removes: changes.iter().any(|change| {
-                matches!(
-                    change,
-                    Change::ResizeHost { .. } | Change::ResizeVm { .. } | Change::RemoveVm { .. }
-                )
-            }),
+            resizes: (changes.iter().filter(is_resize))
+                .map(|change| (change.clone(), relieves(plan, change)))
+                .collect(),
+            new_vm_demands: Vec::from_iter(demands),
+            new_host_gpus: changes.iter().find_map(|change| new_host_gpus(plan, change)),
             too_small: changes.iter().find_map(|change| below_use(plan, change)),
             new_vm_gpus: changes.iter().filter_map(|change| new_vm_gpus(plan, change)).max(),
             enlarged: changes.iter().filter_map(|change| enlargement(plan, change)).collect(),
@@ -134,8 +148,14 @@ fn below_use(plan: &Plan, change: &Change) -> Option<(String, [Memory; 2])> {
 }
 
 fn new_vm_gpus(plan: &Plan, change: &Change) -> Option<u32> {
-    let Change::AddVms { memory_mib, vcpus, .. } = *change else { return None };
-    Some(plan.gpus_of_new_vm(ProbeVm { memory: Memory::from_mib(memory_mib.into()), vcpus }))
+    let Change::AddVms { memory_mib, vcpus, gpus: None, .. } = *change else { return None };
+    let size = ProbeVm { memory: Memory::from_mib(memory_mib.into()), vcpus };
+    Some(like_present_vms(plan, size).gpu_parts)
+}
+
+fn new_host_gpus(plan: &Plan, change: &Change) -> Option<u32> {
+    let Change::AddHosts { gpus: None, .. } = change else { return None };
+    Some(most_common_host(plan)?.gpu_parts.unwrap_or(0))
 }
 
 fn group_warning(plan: &Plan, change: &Change) -> Option<Problem> {

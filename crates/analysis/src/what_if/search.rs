@@ -5,6 +5,8 @@
 
 use std::cell::OnceCell;
 
+use crate::advice::moves::move_times;
+use crate::advice::recommendation::Change;
 use headroom_assess::assess::Assessment;
 use headroom_assess::assess::addition::existing_hosts;
 use headroom_assess::scheduler::filling::Filling;
@@ -13,6 +15,7 @@ use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
 use headroom_model::edit::{remove_host, set_state};
 use headroom_model::model::{HostState, Plan};
+use headroom_solver::cluster::Cluster;
 use headroom_solver::cluster::Vm;
 use headroom_solver::cluster::{HostIndex, Placement, VmIndex};
 use headroom_solver::packing::budget;
@@ -353,6 +356,25 @@ impl<'a> ChangeSearch<'a> {
         Ok(result.with_steps(steps.map(|steps| Steps { held, ..steps })))
     }
 
+    /// Gives the moves of VMs that are enlarged afterward the times of their present size.
+    fn time_at_present_size(&self, steps: &mut [Move]) {
+        let (before, cluster) = (self.baseline.assessment, &self.assessment.cluster);
+        for (change, _) in self.request.resizes.iter().filter(|(_, is_early)| !is_early) {
+            let Change::ResizeVm { vm, .. } = change else { continue };
+            let unit_in = |cluster: &Cluster| {
+                let mut vms = (0..).map(VmIndex).zip(&cluster.vms);
+                vms.find(|(index, _)| cluster.vm_name(*index) == *vm)?.1.unit
+            };
+            let Some((old, new)) = unit_in(&before.cluster).zip(unit_in(cluster)) else { continue };
+            let time = move_times(&before.cluster, &before.migration)[old];
+            for step in
+                steps.iter_mut().filter(|step| (step.unit, step.time.way) == (new, time.way))
+            {
+                step.time = time;
+            }
+        }
+    }
+
     /// The steps of a proposal, or `None` if there are none.
     fn steps(&self, proposal: Proposal) -> Option<Steps> {
         let (mut moves, automatic_count) = (proposal.moves, proposal.automatic_count);
@@ -366,6 +388,7 @@ impl<'a> ChangeSearch<'a> {
             }
         }
         if automatic_count.is_none() {
+            self.time_at_present_size(&mut moves.steps);
             moves.total = moves.steps.iter().filter_map(|step| step.time.total).sum();
         }
         // `home` is set only for hosts in service, so no departure forces such a move.

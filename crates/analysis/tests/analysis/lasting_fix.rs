@@ -52,7 +52,7 @@ fn a_what_if_is_a_plain_yes_only_up_to_the_headroom() {
     let analysis = analyze(&plan);
     let headroom = analysis.overview().unwrap().headroom().unwrap().vms;
     for (count, answer) in [(headroom, "yes"), (30, "yes-if"), (80, "no")] {
-        let change = Change::AddVms { count, memory_mib: 8192, vcpus: 1 };
+        let change = Change::AddVms { count, memory_mib: 8192, vcpus: 1, gpus: None };
         let result = analysis.what_if(&[change], &[]).unwrap();
         let json = serializable(&result);
         assert_eq!((json.answer, json.possible), (answer, true), "{}", json.headline);

@@ -11,6 +11,7 @@ mod one_assessment;
 mod outage;
 mod proof;
 mod readiness;
+mod room_for_another;
 mod rules;
 mod second_plan;
 mod sizing;

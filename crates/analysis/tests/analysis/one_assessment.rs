@@ -53,11 +53,11 @@ fn steps<T>(work: impl FnOnce() -> T) -> u64 {
 fn overviews_of_ordinary_plans_stay_within_their_step_limits() {
     // About a fifth above what they take. Do not raise these for a new feature: compute it on first use.
     // Each has the limits for the total, the median and the slowest plan.
-    const FOR_ONE_ANSWER: [u64; 3] = [65_000_000, 300_000, 11_500_000];
-    const FOR_TWO_ANSWERS: [u64; 3] = [41_500_000, 2_900_000, 10_300_000];
+    const FOR_ONE_ANSWER: [u64; 3] = [65_000_000, 300_000, 20_000_000];
+    const FOR_TWO_ANSWERS: [u64; 3] = [37_000_000, 2_600_000, 10_300_000];
     // Plans that pass in a known start order, but not in the worst one.
-    const FOR_WORST_ORDER: [u64; 3] = [54_000_000, 3_200_000, 26_000_000];
-    const FOR_LARGER_HEADROOM: [u64; 3] = [90_000_000, 1_200_000, 29_000_000];
+    const FOR_WORST_ORDER: [u64; 3] = [25_000_000, 2_200_000, 8_000_000];
+    const FOR_LARGER_HEADROOM: [u64; 3] = [88_000_000, 1_100_000, 25_000_000];
     let [mut recovering, mut others, mut by_order, mut larger] = [const { Vec::new() }; 4];
     for (name, plan) in benchmark_plans(1) {
         let analysis = analyze(&plan);

@@ -30,7 +30,7 @@ pub fn passage(
     let group = &plan.vms[position];
     let kind = match cluster.cpu_fit(vm, from, to) {
         CpuFit::Incompatible => MoveKind::ShutDown(ShutdownReason::Unlike),
-        _ => Mobility::new(group).managed_as(plan).kind(&times[position]),
+        _ => Mobility::new(group, plan.platform).managed_as(plan).kind(&times[position]),
     };
     let stops = matches!(kind, MoveKind::Quick(QuickReason::Restart) | MoveKind::ShutDown(_));
     Passage {

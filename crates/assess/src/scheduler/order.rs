@@ -33,13 +33,15 @@ pub(super) fn sorted_hosts(cluster: &Cluster, hosts: &[HostIndex]) -> Vec<HostIn
     sorted(hosts, |host| host_key(cluster.host_name(host)))
 }
 
-/// These units from the largest to the smallest. Of one size, the protected ones come first. Names only
-/// order units that are otherwise equal.
+/// These units from the largest to the smallest. Of one size, the protected ones come first, and then those
+/// with rules. Names only order units that are otherwise equal.
 pub(super) fn largest_first(cluster: &Cluster, units: &[UnitIndex]) -> Vec<UnitIndex> {
     sorted(units, |unit| {
         let names = cluster.unit(unit).vms.iter().map(|vm| NameKey::new(cluster.vm_name(*vm)));
         let kind = cluster.kind_of(unit);
-        (Reverse(kind.running.demand), !kind.restarts, Reverse(kind.restart.demand), names.min())
+        let size = (Reverse(kind.running.demand), !kind.restarts, Reverse(kind.restart.demand));
+        let rules = (kind.running.allowed.is_none(), Reverse(kind.running.exclusions.len()));
+        (size, rules, names.min())
     })
 }
 

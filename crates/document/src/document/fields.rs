@@ -130,7 +130,7 @@ pub struct Document {
     /// Maintenance, failure rates and restart times.
     #[serde(default, skip_serializing_if = "is_default")]
     pub operations: Operations,
-    /// The VM size in which headroom is counted. Default: the most frequent size.
+    /// The VM size in which headroom is counted. Default: that of the VM with the median memory.
     pub probe: Option<Probe>,
     /// A second VM size. It is kept, but no result depends on it.
     pub second_probe: Option<Probe>,
@@ -558,6 +558,10 @@ pub struct Policy {
     /// the hosts instead of leaving VMs down. It changes no status. Default: 100.
     #[cfg_attr(feature = "schema", schemars(extend("since9" = true)))]
     pub memory_request_percent: Option<PercentNumber>,
+    /// Whether you have confirmed that the platform supports what Headroom has no source for, such as HA for VMs with
+    /// GPUs on KVM. A documented limit still fails its check. Default: no.
+    #[cfg_attr(feature = "schema", schemars(extend("since11" = true)))]
+    pub support_confirmed: Option<bool>,
 }
 
 /// Maintenance, failure rates and restart times.

@@ -48,7 +48,7 @@ use serde_path_to_error::{Path, Segment};
 use super::limits;
 
 /// The newest version. [`encode`] writes the oldest one that has all fields of a plan.
-pub const VERSION: u32 = 10;
+pub const VERSION: u32 = 11;
 
 /// Writes a plan file, indented and with the fields in a fixed order.
 pub fn encode(plan: &Plan) -> String {

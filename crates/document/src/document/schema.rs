@@ -1,7 +1,7 @@
 //! Derives the published JSON Schema of plan files from their types.
 //!
 //! Tests compare the files in `docs/schema` with this output. Only tests enable the feature `schema`. Fields marked
-//! `since2` to `since10` are omitted from the schemas of earlier versions, which never change.
+//! `since2` to `since11` are omitted from the schemas of earlier versions, which never change.
 //!
 //! A file that matches the schema can be read. Plan validation then checks whether its values make sense.
 
@@ -54,7 +54,7 @@ pub fn schema(version: u32) -> Value {
 
 /// Each marker with its version. On a field, the marker is `true` if that version added the field.
 /// On an enum, it lists the keywords that were added.
-const MARKERS: [(&str, u32); 9] = [
+const MARKERS: [(&str, u32); 10] = [
     ("since2", 2),
     ("since3", 3),
     ("since4", 4),
@@ -64,6 +64,7 @@ const MARKERS: [(&str, u32); 9] = [
     ("since8", 8),
     ("since9", 9),
     ("since10", 10),
+    ("since11", 11),
 ];
 
 /// Removes the markers, and everything that is newer than a version.

@@ -13,6 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use headroom_model::base::Interner;
 use headroom_model::base::sorting::{inserted, sort_by_key};
+use headroom_model::edit::rooms::ROOMS;
 use headroom_model::edit::{private, references};
 use headroom_model::model::bounds::{MAX_HOSTS, MAX_VMS};
 use headroom_model::model::pacemaker::{CPU_ATTRIBUTE, Configuration, MEMORY_ATTRIBUTES};
@@ -49,7 +50,11 @@ pub fn anonymized_with_prefix(plan: &Plan, vm_prefix: &str) -> Plan {
     let hosts = rename_hosts(&mut result);
     rename_vms(&mut result, vm_prefix);
     let domains = plan.hosts.iter().flat_map(|host| [&host.fault_domain, &host.site]);
-    let domains = NameMap::new("domain", domains.flatten());
+    let mut domains = NameMap::new("domain", domains.flatten());
+    // The form's own names for two rooms reveal nothing, and it needs them to show the rooms.
+    for (name, hidden) in domains.0.iter_mut().filter(|(name, _)| ROOMS.contains(&name.as_str())) {
+        hidden.clone_from(name);
+    }
     let pools = plan.pools.iter().map(|pool| &pool.name);
     let pools = NameMap::new("pool", pools.chain(&plan.storage.name));
     let vm_rules = plan.vms.iter().flat_map(|vm| vm.rule_names());

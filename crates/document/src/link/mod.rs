@@ -7,7 +7,7 @@
 //! |---|---|
 //! | `1` | `v1`: base64url of a header and the deflated plan document; only read |
 //! | `2` | `v2`: base64url of a header and a plan document of version 1, packed field by field |
-//! | `3` to `9`, `A`, `B` | likewise, with a plan document of version 2 to 10 |
+//! | `3` to `9`, `A` to `C` | likewise, with a plan document of version 2 to 11 |
 //!
 //! A payload that starts with `i1` is an [`inventory`] from a cluster's console.
 //!

@@ -1,6 +1,6 @@
-//! Link versions 2 to 11, which contain plan files of versions 1 to 10.
+//! Link versions 2 to 12, which contain plan files of versions 1 to 11.
 //!
-//! All are packed in the same way: the version's digit, or `A` for 10 and `B` for 11, then base64url without padding of
+//! All are packed in the same way: the version's digit, or a letter from `A` for 10, then base64url without padding of
 //!
 //! | bytes | content |
 //! |---|---|

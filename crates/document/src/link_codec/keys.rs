@@ -298,4 +298,7 @@ pub const KEYS: &[&str] = &[
     "ignoredLabels",
     "tieBreaker",
     "datacenter",
+    "mirrored",
+    "hostRebuildSpace",
+    "supportConfirmed",
 ];

@@ -464,7 +464,7 @@ fn passthrough_lines(
         let device = match (usb.contains(&index), gpus.contains(&index)) {
             _ if table.header.find_key("attachedpcis") == Some(index) => XAPI_PCI,
             (true, _) => "USB passthrough",
-            (_, true) => "GPU passthrough",
+            (_, true) => headroom_model::model::AccessLimits::GPU_PASSTHROUGH,
             _ => "passthrough",
         };
         lines.entry(device).or_default().extend(rows.map(|row| row.line()));

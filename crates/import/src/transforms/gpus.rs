@@ -19,13 +19,12 @@ use crate::headers::columns::Column;
 use crate::headers::header_row::RowKind;
 use crate::headers::meaning::Meaning;
 use crate::inventory::{Inventory, short_name};
-use crate::layout::platform::is_vsphere;
 use crate::options::Options;
 use crate::readings::{Inquiry, Subject, column_name};
 use crate::values::{self, states};
 
 /// The name of the device, by which a later table removes it.
-const DEVICE: &str = "GPU passthrough";
+const DEVICE: &str = AccessLimits::GPU_PASSTHROUGH;
 
 /// What the cells of one row contain.
 #[derive(Default)]
@@ -152,7 +151,8 @@ impl Inventory {
         options: &Options,
     ) {
         let platform = options.platform.or(self.named_platform).or(self.platform);
-        let migrates_live = unit(table) == Some(Unit::Slices) && platform.is_some_and(is_vsphere);
+        let migrates_live = unit(table) == Some(Unit::Slices)
+            && platform.is_some_and(|platform| platform.gpu_support().live_migration.value);
         let device = if migrates_live { AccessLimits::VGPU } else { DEVICE };
         self.device_columns.extend([device]);
         let index = table.index_of(Column::Gpus).unwrap_or_default();

@@ -17,10 +17,15 @@ fn cluster(host_header: &str, gpus: [&str; 3], vm_header: &str, needed: &str) ->
 #[test]
 fn counted_gpus_decide_the_status() {
     for header in ["GPUs", "GPU count", "# GPUs", "GPU partitions", "Grafikkarte", "Accelerator"] {
-        let short = open(&cluster(header, ["2", "1", "0"], header, "1")).plan;
+        let on_vsphere = |gpus| {
+            let mut plan = open(&cluster(header, gpus, header, "1")).plan;
+            plan.set_platform(headroom_model::model::PlatformId::Vsphere8);
+            plan
+        };
+        let short = on_vsphere(["2", "1", "0"]);
         assert_eq!((short.hosts[0].gpu_parts, short.vms[0].gpu_parts), (Some(2), 1), "{header}");
         assert_eq!(status(&short), SummaryStatus::NotSafe, "{header}");
-        let enough = open(&cluster(header, ["2", "1", "1"], header, "1")).plan;
+        let enough = on_vsphere(["2", "1", "1"]);
         assert_ne!(status(&enough), SummaryStatus::NotSafe, "{header}");
     }
 }

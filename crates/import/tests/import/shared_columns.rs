@@ -60,7 +60,9 @@ fn a_shared_number_may_be_a_resource() {
     };
     assert_eq!(status(&open(&with(1)).plan), Unconfirmed);
     assert_eq!(status(&open_reading(&with(1), "Licenses", "rule").plan), NotSafe);
-    assert_eq!(status(&open(&with(2)).plan), Safe);
+    // Like most VMs, a further one would need a license.
+    assert_eq!(status(&open(&with(2)).plan).key(), "tight");
+    assert_eq!(status(&open(&with(4).replace("n1,192,32,2", "n1,192,32,4")).plan), Safe);
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use super::BuiltStorage;
+use super::copies::copy_host;
 use super::references::remove_subject;
 use super::reserve::{derived_reserve, new_host_reserve};
 use crate::base::sorting::set_of;
@@ -42,7 +43,7 @@ pub fn resize_host(plan: &mut Plan, position: usize, memory_mib: u32, cores: u32
 
 /// A host like `template` with this memory and these cores, which is to be added to the plan.
 pub fn new_host(plan: &mut Plan, template: &HostGroup, memory_mib: u32, cores: u32) -> HostGroup {
-    let mut host = with_size(template, memory_mib, cores);
+    let mut host = with_size(&copy_host(template, ""), memory_mib, cores);
     host.reserve = new_host_reserve([&*plan], plan, &host);
     mark_derived_reserve(plan, &host);
     host

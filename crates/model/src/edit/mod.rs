@@ -4,6 +4,7 @@
 
 pub mod assignment;
 pub mod conversion;
+pub mod copies;
 mod defaults;
 pub mod devices;
 mod entries;

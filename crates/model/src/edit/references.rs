@@ -45,7 +45,7 @@ pub fn remove_subject(subjects: &mut Vec<String>, name: &str) -> bool {
 pub fn number_objects(plan: &mut Plan) {
     let mut originals = Interner::default();
     let objects = plan.vms.iter_mut().flat_map(|vm| vm.limited_by.names_mut());
-    let objects = objects.filter(|name| *name != crate::model::AccessLimits::VGPU);
+    let objects = objects.filter(|name| !crate::model::AccessLimits::GPUS.contains(&name.as_str()));
     for name in objects.chain(&mut plan.storage.degraded_volumes) {
         *name = (originals.insert_full(name.clone()).0 + 1).to_string();
     }

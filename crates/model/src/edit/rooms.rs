@@ -1,10 +1,63 @@
 //! Divides hosts between two rooms. A room is an ordinary site.
 
-use crate::model::{FailureUnit, HostGroup, Plan, member_name};
+use crate::model::{
+    FailureUnit, HostGroup, Plan, Protection, StorageKind, Witness, WitnessPlace, member_name,
+};
+use crate::settings::EffectivePolicy;
 use crate::units::Memory;
 
 /// The sites that [`survive_one_room`] gives to hosts.
 pub const ROOMS: [&str; 2] = ["Room A", "Room B"];
+
+/// What a cluster in two rooms needs beside its hosts.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct RoomDesign {
+    /// Whether each room has a copy of the data.
+    pub is_mirrored: bool,
+    /// The location of the witness, and of the storage's tie-breaker.
+    pub witness: Option<WitnessPlace>,
+}
+
+impl RoomDesign {
+    /// The design that survives the loss of either room.
+    pub const COMPLETE: RoomDesign =
+        RoomDesign { is_mirrored: true, witness: Some(WitnessPlace::Elsewhere) };
+
+    /// The design that a plan specifies.
+    pub fn new(plan: &Plan) -> RoomDesign {
+        let is_mirrored = if plan.storage_kind().is_on_hosts() {
+            plan.storage.apart == Some(FailureUnit::Site)
+        } else {
+            plan.storage.mirrored == Some(true)
+        };
+        RoomDesign { is_mirrored, witness: plan.policy.witness_place.clone() }
+    }
+
+    /// Enters the design. A platform without a witness by default gets its quorum device.
+    pub fn apply(&self, plan: &mut Plan) {
+        plan.policy.witness_place.clone_from(&self.witness);
+        if self.witness.is_some()
+            && plan.platform_facts().witnesses.contains(&Witness::QuorumDevice)
+            && EffectivePolicy::from_plan(plan).witness.value == Witness::None
+        {
+            plan.policy.witness = Some(Witness::QuorumDevice);
+        }
+        let (kind, storage) = (plan.storage_kind(), &mut plan.storage);
+        storage.mirrored = (self.is_mirrored && !kind.is_on_hosts()).then_some(true);
+        if storage.mirrored.is_some() {
+            (storage.kind, storage.place) = (Some(StorageKind::External), None);
+        } else if kind.is_on_hosts() {
+            storage.apart = self.is_mirrored.then_some(FailureUnit::Site);
+        }
+        if kind == StorageKind::Ceph {
+            // Source: Ceph, "Stretch Clusters".
+            let other = storage.protection.filter(|copies| *copies != Protection::FourCopies);
+            storage.protection =
+                if self.is_mirrored { Some(Protection::FourCopies) } else { other };
+            storage.tie_breaker = (*self == RoomDesign::COMPLETE).then_some(true);
+        }
+    }
+}
 
 /// Whether the plan must survive the loss of one of its two sites.
 pub fn survives_one_room(plan: &Plan) -> bool {

@@ -1,5 +1,6 @@
 //! Adds, resizes and removes VMs.
 
+use super::copies::like_present_vms;
 use super::names;
 use super::references::forget_vm;
 use crate::base::problem::Problem;
@@ -9,16 +10,16 @@ use crate::units::{DiskSpace, Memory};
 /// The pool name that selects the first pool, `plan.storage`.
 const FIRST_POOL: &str = "";
 
-/// A group of new VMs with the average disks of the plan's VMs. Its names differ from those in the plan and in `pending`.
+/// A group of new VMs [like the present ones](like_present_vms), with their average disks. Its names differ from those in the plan and in `pending`.
 pub fn new_vms(plan: &Plan, pending: &[VmGroup], size: ProbeVm, count: u32) -> VmGroup {
     // The pending names ascend, so only the last one matters.
     let first = pending.last().map_or("new-vm1", |last| &last.name);
     let used_names = plan.vms.iter().chain(pending.last()).map(|vm| (vm.name.as_str(), vm.count));
     VmGroup {
+        name: fresh_name(used_names, first, count),
         count,
         disks: mean_disks(plan),
-        gpu_parts: plan.gpus_of_new_vm(size),
-        ..VmGroup::new(&fresh_name(used_names, first, count), size.memory, size.vcpus)
+        ..like_present_vms(plan, size)
     }
 }
 

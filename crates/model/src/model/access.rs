@@ -49,6 +49,12 @@ pub enum AccessKind {
 impl AccessLimits {
     /// The entry of `devices` for a share of a GPU that may migrate live with its VM.
     pub const VGPU: &str = "vGPU";
+    /// The entry for a whole GPU.
+    pub const GPU_PASSTHROUGH: &str = "GPU passthrough";
+    /// The entry for a share of a GPU on Hyper-V.
+    pub const GPU_PARTITION: &str = "GPU partition";
+    /// All entries that stand for a GPU.
+    pub const GPUS: [&str; 3] = [Self::VGPU, Self::GPU_PASSTHROUGH, Self::GPU_PARTITION];
 
     /// Records an object, unless its name is unknown.
     pub fn add(&mut self, kind: AccessKind, name: &str) {

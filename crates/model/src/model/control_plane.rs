@@ -33,6 +33,13 @@ impl ControlPlane {
 }
 
 impl Plan {
+    /// Whether this is OpenShift's topology of two nodes with fencing, which is not modeled.
+    pub fn has_two_fenced_nodes(&self) -> bool {
+        self.policy.two_node == Some(true)
+            && self.platform_key() == "openshift"
+            && self.host_count() == 2
+    }
+
     /// The entered number of control-plane nodes, if KubeVirt manages the cluster.
     pub fn control_plane_nodes(&self) -> Option<u32> {
         self.policy.control_plane_nodes.filter(|_| self.is_kubevirt())

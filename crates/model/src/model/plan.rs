@@ -36,7 +36,7 @@ pub struct Plan {
     pub services: Vec<Service>,
     /// The settings for maintenance, failures and restarts.
     pub operations: Operations,
-    /// The probe VM, in whose size headroom is counted. `None` selects the most frequent size.
+    /// The probe VM, in whose size headroom is counted. `None` selects the size of the median VM.
     pub probe: Option<ProbeVm>,
     /// A second VM size that a stored plan may have. No result depends on it.
     pub second_probe: Option<ProbeVm>,
@@ -199,21 +199,6 @@ impl Plan {
     /// Whether some VM needs a GPU.
     pub fn needs_gpus(&self) -> bool {
         self.vms.iter().any(|vm| vm.count > 0 && vm.gpu_parts > 0)
-    }
-
-    /// The GPUs that a new VM is assumed to need: as many as most VMs of its size, or else as the VM
-    /// with the fewest.
-    pub fn gpus_of_new_vm(&self, size: ProbeVm) -> u32 {
-        if !self.needs_gpus() {
-            return 0;
-        }
-        let vms = || self.vms.iter().filter(|vm| vm.count > 0);
-        let mut counts = std::collections::BTreeMap::<u32, u64>::new();
-        for vm in vms().filter(|vm| (vm.memory.assigned(), vm.vcpus) == (size.memory, size.vcpus)) {
-            *counts.entry(vm.gpu_parts).or_default() += u64::from(vm.count);
-        }
-        let most_common = counts.into_iter().max_by_key(|(_, count)| *count).map(|(gpus, _)| gpus);
-        most_common.or_else(|| vms().map(|vm| vm.gpu_parts).min()).unwrap_or(0)
     }
 
     /// The effective kind of each pool, in the order of [`Plan::pool_index`].

@@ -84,6 +84,8 @@ pub struct FailoverPolicy {
     pub control_plane_nodes_elsewhere: Option<u32>,
     /// The share of their memory that KubeVirt's VMs request.
     pub memory_request: Option<Percent>,
+    /// Whether the user has confirmed what no source shows that the platform supports.
+    pub support_confirmed: Option<bool>,
 }
 
 /// The rule by which a platform chooses a host for each VM that restarts.

@@ -57,6 +57,11 @@ pub struct SharedStorage {
     pub degraded_volumes: Vec<String>,
     /// Whether a Ceph monitor runs outside the hosts, in a location that does not fail with them.
     pub tie_breaker: Option<bool>,
+    /// Whether external storage without a location is mirrored between two sites or fault domains. Its
+    /// tie-breaker is where the witness is.
+    pub mirrored: Option<bool>,
+    /// Whether Storage Spaces Direct keeps the space to rebuild failed hosts, beyond its reserve drives.
+    pub host_rebuild_space: Option<bool>,
 }
 
 /// A pool, volume or datastore other than the first. A field that is `None` takes its default.

@@ -301,6 +301,12 @@ impl VmGroup {
         self.host_bound |= !self.highly_available && !self.current_hosts.is_empty();
     }
 
+    /// Whether it has a GPU of any kind, counted or not.
+    pub fn has_gpu(&self) -> bool {
+        let is_gpu = |name: &String| AccessLimits::GPUS.contains(&name.as_str());
+        self.gpu_parts > 0 || self.limited_by.devices.iter().any(is_gpu)
+    }
+
     /// Whether a live migration must also copy the memory of a GPU, which no plan specifies.
     pub fn has_virtual_gpu(&self) -> bool {
         self.gpu_parts > 0 || self.limited_by.devices.iter().any(|name| name == AccessLimits::VGPU)

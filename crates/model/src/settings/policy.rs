@@ -335,6 +335,11 @@ pub static POLICY: &[Field<Plan>] = &[
     .help("Dedicated control-plane and witness nodes. They vote, but are not hosts.")
     .max(1_000, code::INVALID_POLICY_VALUE)
     .since(9),
+    optional!(Plan, policy.support_confirmed: "policy.supportConfirmed", "Vendor support confirmed")
+        .platform_specific()
+        .default(|plan, _| specified(plan.policy.support_confirmed.as_ref()))
+        .help("You have checked what Headroom has no source for, such as HA for VMs with GPUs.")
+        .since(11),
     optional!(Plan, policy.memory_request: "policy.memoryRequestPercent",
         "Memory that VMs request")
     .platform_specific()

@@ -112,7 +112,7 @@ pub static STORAGE: &[Field<Plan>] = &[
                independent location.",
         )
         .none_labels("elsewhere", "elsewhere")
-        .validator(unknown_location_error)
+        .validator(unknown_storage_location_error)
         .since(2),
     unlisted!(
         EffectiveStorage, storage.written: "storage.writtenMegabytesPerSecond",
@@ -172,4 +172,19 @@ pub static STORAGE: &[Field<Plan>] = &[
         .default(|plan, _| specified(plan.storage.tie_breaker.as_ref()))
         .help("A monitor in a third location, for Ceph in two rooms or sites.")
         .since(10),
+    optional!(Plan, storage.mirrored: "storage.mirrored", "Mirrored between the rooms")
+        .default(|plan, _| specified(plan.storage.mirrored.as_ref()))
+        .help("For a SAN or NAS in each of two rooms. Its tie-breaker is where the witness is.")
+        .since(11),
+    optional!(Plan, storage.host_rebuild_space: "storage.hostRebuildSpace",
+        "Keep space to rebuild a host")
+    .default(|plan, _| specified(plan.storage.host_rebuild_space.as_ref()))
+    .help("For Storage Spaces Direct, in addition to Microsoft's reserve drives.")
+    .since(11),
 ];
+
+/// Like [`unknown_location_error`], and names the setting for storage that is in two locations.
+fn unknown_storage_location_error(plan: &Plan, name: &str) -> Option<String> {
+    let error = unknown_location_error(plan, name)?;
+    Some(format!("{error} If it is mirrored between two rooms, set storage.mirrored instead."))
+}

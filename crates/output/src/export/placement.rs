@@ -1,7 +1,7 @@
 //! The placement CSV, which has the status before and after in each row.
 
 use headroom_analysis::advice::recommendation::Checked;
-use headroom_analysis::analysis::{Analysis, PlacementGoal};
+use headroom_analysis::analysis::Analysis;
 use headroom_assess::assess::checks::Summary;
 use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::edit::names::members;
@@ -20,14 +20,10 @@ pub(super) fn proposed(analysis: &Analysis) -> Option<String> {
     let overview = analysis.overview()?;
     let (plan, assessment) = (analysis.plan(), overview.assessment());
     let has_capacity = |assessment: &Assessment| assessment.capacity().0 == Verdict::Survives;
-    match overview.placement_for(PlacementGoal::Rebalance) {
-        Ok(change) => {
-            let is_optional = overview.placement().is_err();
-            let need = if is_optional { "optional" } else { "required" };
-            has_capacity(change.assessment()).then(|| {
-                write(plan, change.before(), change.assessment(), &change.restart_hosts(), need)
-            })
-        }
+    match overview.placement() {
+        Ok(change) => has_capacity(change.assessment()).then(|| {
+            write(plan, change.before(), change.assessment(), &change.restart_hosts(), "required")
+        }),
         Err(_) => (assessment.basis == Basis::Given && has_capacity(assessment)).then(|| {
             write(plan, &assessment.uncounted_summary(), assessment, &overview.restart_hosts(), "")
         }),

@@ -6,13 +6,13 @@ use serde::{Deserialize, Serialize};
 /// Defines `ClusterChange` as a serializable mirror of [`Change`], with conversions in both
 /// directions.
 macro_rules! cluster_changes {
-    ($(#[doc = $description:literal] $variant:ident { $($field:ident: $kind:ty),* })*) => {
+    ($(#[doc = $description:literal] $variant:ident { $($(#[$attribute:meta])* $field:ident: $kind:ty),* })*) => {
         /// A change to a cluster.
         #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
         #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
         #[serde(tag = "type", rename_all = "kebab-case", rename_all_fields = "camelCase", deny_unknown_fields)]
         pub enum ClusterChange {
-            $(#[doc = $description] $variant { $($field: $kind),* }),*
+            $(#[doc = $description] $variant { $($(#[$attribute])* $field: $kind),* }),*
         }
 
         impl ClusterChange {
@@ -34,16 +34,16 @@ macro_rules! cluster_changes {
 }
 
 cluster_changes! {
-    /// Adds protected VMs from `new-vm1` on, with the average disks of the existing VMs.
-    AddVms { count: u32, memory_mib: u32, vcpus: u32 }
+    /// Adds protected VMs from `new-vm1` on, with the average disks of the existing VMs. They have the reservations and labels of most VMs of their size, and by default their GPUs.
+    AddVms { count: u32, memory_mib: u32, vcpus: u32, #[serde(default, skip_serializing_if = "Option::is_none")] gpus: Option<u32> }
     /// Removes a VM.
     RemoveVm { vm: String }
     /// Resizes a VM. Its memory becomes static.
     ResizeVm { vm: String, memory_mib: u32, vcpus: u32 }
     /// Moves a VM, and those that must share its host. No other VM moves.
     MoveVm { vm: String, host: String }
-    /// Adds hosts that are otherwise like the plan's usual host.
-    AddHosts { count: u32, memory_mib: u32, cores: u32 }
+    /// Adds hosts that are otherwise like the plan's usual host, by default with its GPUs.
+    AddHosts { count: u32, memory_mib: u32, cores: u32, #[serde(default, skip_serializing_if = "Option::is_none")] gpus: Option<u32> }
     /// Resizes a host.
     ResizeHost { host: String, memory_mib: u32, cores: u32 }
     /// Migrates a host's VMs. The result also covers its reboot, when its vote and disks are absent.

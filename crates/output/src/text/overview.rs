@@ -3,7 +3,9 @@
 use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::checks::Summary;
 use headroom_model::base::words::{counted, vms};
+use headroom_model::edit::rooms::{RoomDesign, survives_one_room};
 use headroom_model::model::Plan;
+use headroom_model::model::StorageKind;
 use headroom_text::report;
 use headroom_text::report::advice::ChoicesText;
 use headroom_text::report::blocks::Cell;
@@ -65,7 +67,8 @@ pub(super) fn add(outline: &mut Outline, overview: Overview) {
     } else {
         ""
     };
-    let footer = format!("{}{platform} See --details.", brief.assumptions.text());
+    let rooms = room_options(overview.plan()).unwrap_or_default();
+    let footer = format!("{}{platform}{rooms} See --details.", brief.assumptions.text());
     outline.paragraphs(0, [footer.trim_start()]);
     if !overview.choices().is_empty() {
         outline.paragraphs(0, ["Add --advice for the steps of each fix, and for any other fixes."]);
@@ -131,4 +134,22 @@ fn add_rows(outline: &mut Outline, depth: usize, rows: Vec<Vec<Cell>>) {
     if !rows.is_empty() {
         outline.columns(depth, &[], &rows);
     }
+}
+
+/// Names the options for what a plan with two rooms leaves open. It starts with a space.
+fn room_options(plan: &Plan) -> Option<String> {
+    let design = Some(RoomDesign::new(plan)).filter(|_| survives_one_room(plan))?;
+    let is_open = !design.is_mirrored && plan.storage.place.is_none();
+    let mirror = match plan.storage_kind() {
+        StorageKind::NotTold => "--set storage.kind=external --set storage.mirrored=yes",
+        _ => "--set storage.mirrored=yes",
+    };
+    let options = [
+        (is_open && !plan.storage_kind().is_on_hosts()).then_some(("mirrored storage", mirror)),
+        (design.witness.is_none() && plan.storage.place.is_none())
+            .then_some(("a witness in a third location", "--set policy.witnessPlace=elsewhere")),
+    ];
+    let (subjects, options): (Vec<_>, Vec<_>) = options.into_iter().flatten().unzip();
+    (!options.is_empty())
+        .then(|| format!(" For {}, add {}.", subjects.join(" and "), options.join(" ")))
 }

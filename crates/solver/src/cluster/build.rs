@@ -12,6 +12,7 @@
 use std::collections::BTreeMap;
 
 use headroom_model::base::Interner;
+use headroom_model::edit::copies::like_present_vms;
 use headroom_model::model::DiskBudget;
 use headroom_model::model::{
     FailureUnit, HostState, Plan, Power, Priority, ProbeVm, RuleKind, Shed, VmGroup, member_name,
@@ -346,7 +347,8 @@ impl Builder<'_> {
                     sheddable: is_sheddable(self.policy, vm),
                     restarts_if_room: vm.restarts() && !kind.restarts,
                     is_stopped: vm.power == Power::Stopped,
-                    moves_running: vm.power == Power::Running && !vm.restarts_to_move,
+                    moves_running: vm.power == Power::Running
+                        && !vm.moves_by_restart(self.plan.platform),
                     has_cpu_compatibility: vm.limited_by.processor_compatibility,
                     has_local_image: vm.has_local_image(),
                     has_virtual_gpu: vm.has_virtual_gpu(),
@@ -360,8 +362,8 @@ impl Builder<'_> {
 
     /// Adds the kind of the probe VM.
     fn add_probe(&mut self, probe: ProbeVm) {
-        let gpu_parts = self.plan.gpus_of_new_vm(probe);
-        let vm = VmGroup { gpu_parts, ..VmGroup::new("", probe.memory, probe.vcpus) };
+        // This kind only gives bounds, which also hold for a VM that labels keep off some hosts.
+        let vm = VmGroup { labels: Vec::new(), ..like_present_vms(self.plan, probe) };
         let kind = self.kind_of(&vm, None);
         self.cluster.probe = self.kind_index(&kind);
     }

@@ -101,7 +101,8 @@ pub fn running_memory(policy: &EffectivePolicy, vm: &VmGroup) -> Memory {
     }
 }
 
-fn configured_memory(policy: &EffectivePolicy, vm: &VmGroup) -> Memory {
+/// The memory that a running VM counts with, whatever it consumes.
+pub fn configured_memory(policy: &EffectivePolicy, vm: &VmGroup) -> Memory {
     match vm.memory {
         VmMemory::Static(memory) => memory,
         VmMemory::Dynamic { startup, maximum, .. } => match policy.dynamic_memory.value {
@@ -109,6 +110,14 @@ fn configured_memory(policy: &EffectivePolicy, vm: &VmGroup) -> Memory {
             DynamicMemoryCount::Maximum => maximum,
             DynamicMemoryCount::Assigned => vm.memory.assigned(),
         },
+    }
+}
+
+/// The memory that a VM restarts with, whatever it consumes.
+pub(super) fn full_memory(policy: &EffectivePolicy, vm: &VmGroup) -> Memory {
+    match vm.memory {
+        VmMemory::Static(memory) => memory,
+        VmMemory::Dynamic { startup, .. } => configured_memory(policy, vm).max(startup),
     }
 }
 

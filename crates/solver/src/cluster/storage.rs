@@ -43,6 +43,10 @@ pub struct Storage {
     pub outside: Option<DiskSpace>,
     /// The location of external storage. Its index refers to [`Storage::units`].
     pub place: Location,
+    /// Whether external storage has an array in each of two locations. `place` is then that of its tie-breaker.
+    pub is_mirrored: bool,
+    /// Whether it needs the space to rebuild the data of failed hosts.
+    pub rebuilds_hosts: bool,
     /// The location of the witness between two hosts or sites that store all data, if there is one.
     pub witness: Option<Location>,
     /// Whether the pool's owner is certain to break the tie when half of the drives remain.
@@ -127,6 +131,8 @@ pub(super) fn storage_pools(plan: &Plan, policy: &EffectivePolicy) -> Vec<Storag
         } else {
             storage_hosts(plan, kind, drive_pool, shares_drives, separation)
         };
+        let is_mirrored =
+            is_external && pool.place.is_none() && plan.storage.mirrored == Some(true);
         (kind != StorageKind::NotTold).then(|| Storage {
             name: pool.name.clone(),
             kind,
@@ -141,7 +147,13 @@ pub(super) fn storage_pools(plan: &Plan, policy: &EffectivePolicy) -> Vec<Storag
             shares_drives,
             is_apart_by_domain: separation != FailureUnit::Host,
             outside: settings.usable.value.filter(|_| is_external),
-            place: if is_external {
+            is_mirrored,
+            // Source: Microsoft, "Plan volumes", which reserves only single drives.
+            rebuilds_hosts: kind != StorageKind::StorageSpacesDirect
+                || plan.storage.host_rebuild_space == Some(true),
+            place: if is_mirrored {
+                mirror_location(plan, policy, &units)
+            } else if is_external {
                 resolve_location(plan, pool.place.as_ref(), policy.failure_unit.value, &units)
             } else {
                 Location::Elsewhere
@@ -163,6 +175,23 @@ pub(super) fn storage_pools(plan: &Plan, policy: &EffectivePolicy) -> Vec<Storag
         })
     });
     specified_pools.collect()
+}
+
+/// The location that mirrored storage fails with. Either array keeps running as long as it reaches the tie-breaker.
+fn mirror_location(
+    plan: &Plan,
+    policy: &EffectivePolicy,
+    units: &[super::FailureUnit],
+) -> Location {
+    let unit = policy.failure_unit.value;
+    // Among more locations, it is unknown which two have the arrays.
+    let place = plan.policy.witness_place.as_ref();
+    resolve_location(
+        plan,
+        place.filter(|_| unit != FailureUnit::Host && units.len() <= 2),
+        unit,
+        units,
+    )
 }
 
 fn monitor_hosts(plan: &Plan) -> Vec<HostIndex> {

@@ -78,7 +78,7 @@ pub(super) fn check_e1084_two_node(
     policy: &EffectivePolicy,
     problems: &mut Vec<Problem>,
 ) {
-    if plan.policy.two_node != Some(true) {
+    if plan.policy.two_node != Some(true) || plan.has_two_fenced_nodes() {
         return;
     }
     let place = Place::Field("policy.twoNode");

@@ -127,7 +127,7 @@ pub fn more_vms(overview: Overview) -> Explanation {
             match plan.probe {
                 Some(_) => "specified in the plan".to_owned(),
                 None => {
-                    format!("{DEFAULT} (the most frequent size in the plan, or else the median)")
+                    format!("{DEFAULT} (the size of the VM with the median memory)")
                 }
             },
         ),

@@ -1,10 +1,13 @@
 //! Text for the headroom: how many more VMs fit, and what limits them.
 
 use headroom_analysis::advice::headroom::VerifiedHeadroom;
+use headroom_model::base::words::list;
 use headroom_model::base::words::{counted, vms};
+use headroom_model::edit::copies::CopiedDemands;
 use headroom_model::model::{CheckKind, FailureUnit, Plan, ProbeVm};
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::units::count;
+use headroom_model::units::excerpt;
 use headroom_solver::cluster::{Cluster, Dimension, PlatformLimit, probe_vm};
 use serde::{Deserialize, Serialize};
 
@@ -36,7 +39,7 @@ impl HeadroomText {
     }
 }
 
-/// The VM size that measures headroom: the one specified, or the most frequent one.
+/// The VM size that measures headroom: the one specified, or that of the median VM.
 pub fn probe(plan: &Plan, policy: &EffectivePolicy) -> ProbeVm {
     probe_vm(plan, policy)
 }
@@ -47,13 +50,24 @@ pub(super) fn vm_size(probe: ProbeVm) -> String {
     format!("{} and {vcpus}", probe.memory)
 }
 
-/// What follows the size of new VMs in a cluster whose VMs need GPUs. It starts with a space.
-pub(super) fn gpu_suffix(gpus: Option<u32>) -> String {
-    match gpus {
-        None => String::new(),
-        Some(0) => " without a GPU".to_owned(),
-        Some(gpus) => format!(" with {}", Dimension::GpuParts.show(gpus.into())),
-    }
+/// What follows the size of the VMs that the headroom counts: the demands that they copy. It starts with a space.
+pub(super) fn demand_suffix(headroom: &VerifiedHeadroom) -> String {
+    let gpus = headroom.gpus.filter(|gpus| *gpus > 0);
+    let gpus = gpus.map(|gpus| Dimension::GpuParts.show(gpus.into()));
+    let demands = list(gpus.into_iter().chain(demand_phrases(&headroom.demands)), usize::MAX);
+    let without = if headroom.gpus == Some(0) { " without a GPU" } else { "" };
+    if demands.is_empty() { without.to_owned() } else { format!("{without} with {demands}") }
+}
+
+/// Each reservation and label, as in `a CPU reservation of 2 GHz`.
+pub(super) fn demand_phrases(demands: &CopiedDemands) -> Vec<String> {
+    let CopiedDemands { cpu, memory, labels } = demands;
+    let reservations = [
+        (cpu.mhz() > 0).then(|| format!("a CPU reservation of {cpu}")),
+        (memory.kib() > 0).then(|| format!("a memory reservation of {memory}")),
+    ];
+    let labels = labels.iter().map(|label| format!("the label “{}”", excerpt(label)));
+    reservations.into_iter().flatten().chain(labels).collect()
 }
 
 /// A platform limit as a sentence.
@@ -76,7 +90,7 @@ pub fn verified_headroom(verified: Option<&VerifiedHeadroom>) -> HeadroomText {
     };
     let is_by_cpu = verified.limit.as_ref().is_some_and(|check| check.kind == CheckKind::Cpu);
     let size = if is_by_cpu { vm_size(verified.size) } else { verified.size.memory.to_string() };
-    let size = size + &gpu_suffix(verified.gpus);
+    let size = size + &demand_suffix(verified);
     let target = survived_failures(verified);
     let surviving =
         |verb: &str| target.as_ref().map(|target| format!(" and still {verb} {target}"));

@@ -153,7 +153,7 @@ fn a_mode_that_needs_a_version_names_it() {
 fn the_setting_that_protects_new_vms_comes_before_them() {
     let remedy = |hosts: &[u64], vms: &[(u64, usize)], count| {
         let plan = Plan { platform: PlatformId::Proxmox, ..simple_plan(hosts, vms) };
-        let change = Change::AddVms { count, memory_mib: 8192, vcpus: 1 };
+        let change = Change::AddVms { count, memory_mib: 8192, vcpus: 1, gpus: None };
         let result = analyze(&plan).what_if(&[change], &[]).unwrap();
         remedy_instructions(&result)
             .map(|steps| Vec::from_iter(steps.iter().map(|step| step.text())))

@@ -185,7 +185,8 @@ fn a_measured_reserve_grows_as_the_default_does_and_stays_with_its_software() {
 fn hosts_for_several_clusters_keep_the_whole_workload_and_get_no_default_margin() {
     let plan = cluster(HyperV2025, (8, 512), [240, 4]);
     let (first, figures) = column(&plan, ColumnHosts::Counted(model(128, 32)), &on(AzureLocal));
-    assert!(cell(&figures, "Hosts").contains(" in 3 clusters") && first.vm_count() < 90);
+    let hosts = cell(&figures, "Hosts");
+    assert!(hosts.contains(" in 2 clusters") && first.vm_count() < 130, "{hosts}");
     assert_eq!(cell(&figures, "Workload"), "244 VMs with 2,048 GiB and 512 vCPUs");
     assert_eq!((cell(&figures, "Margins"), figures.status), ("None entered", SummaryStatus::Safe));
 }

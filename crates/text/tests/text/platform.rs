@@ -1,5 +1,6 @@
 //! Generates `docs/reference/platforms.md` from the platform tables and checks that the page is current.
 
+use headroom_model::model::platform::Fact;
 use std::fmt::Write;
 use std::fs;
 use std::path::Path;
@@ -118,6 +119,56 @@ fn storage_memory() -> String {
     text
 }
 
+/// A table of one fact that the verdict checks. Platforms without that fact are left out.
+fn support_table(heading: &str, fact: impl Fn(&Platform) -> Option<Fact<String>>) -> String {
+    let mut groups: Vec<(Vec<&Platform>, Fact<String>)> = Vec::new();
+    for (platform, fact) in PlatformId::all().filter_map(|id| Some((id.facts(), fact(id.facts())?)))
+    {
+        match groups.iter_mut().find(|(_, other)| *other == fact) {
+            Some((platforms, _)) => platforms.push(platform),
+            None => groups.push((vec![platform], fact)),
+        }
+    }
+    let rows = groups
+        .iter()
+        .map(|(platforms, fact)| row(&names(platforms), &fact.value, fact.verified, fact.source));
+    format!(
+        "\n## {heading}\n\n| Platforms | Value | Source |\n|---|---|---|\n{}",
+        String::from_iter(rows)
+    )
+}
+
+fn support() -> String {
+    let yes_or_no =
+        |fact: Fact<bool>| Some(fact.with(if fact.value { "yes" } else { "no" }.to_owned()));
+    let rooms = |platform: &Platform, kind| {
+        let support =
+            Some(platform.id.room_support(kind)).filter(|_| platform.has_storage(kind))?;
+        let limit = support
+            .hosts_per_room
+            .map(|fact| fact.with(format!("{} hosts in each room", fact.value)));
+        limit.or(support.obstacle.map(|fact| fact.with("not possible".to_owned())))
+    };
+    let mut text = support_table("HA restart of a VM with a GPU", |platform| {
+        yes_or_no(platform.id.gpu_support().restart)
+    });
+    text += &support_table("Live migration with a GPU", |platform| {
+        yes_or_no(platform.id.gpu_support().live_migration)
+    });
+    for kind in StorageKind::ALL.iter().copied() {
+        if PlatformId::all().any(|id| rooms(id.facts(), kind).is_some()) {
+            text += &support_table(&format!("Two rooms with {}", kind.word().phrase), |platform| {
+                rooms(platform, kind)
+            });
+        }
+    }
+    text + &support_table("Fencing of a lost room", |platform| {
+        let fact = platform.id.room_fencing();
+        let built_in = if fact.verified { "built in" } else { "unknown" };
+        Some(fact.with(fact.value.unwrap_or(built_in).to_owned()))
+    })
+}
+
 fn render_page() -> String {
     let mut text = INTRODUCTION.to_owned();
     for (index, fact) in facts(PlatformId::HyperV2008).iter().enumerate() {
@@ -135,7 +186,7 @@ fn render_page() -> String {
             text += &storage_memory();
         }
     }
-    text
+    text + &support()
 }
 
 #[test]

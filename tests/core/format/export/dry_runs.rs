@@ -48,7 +48,7 @@ fn assert_dry_runs(lab: &Lab, plan: &Plan, seed: u64) {
         Change::Drain { host: "h1".into() },
         Change::Retire { host: "h2".into() },
         Change::MoveVm { vm: "v101".into(), host: "h3".into() },
-        Change::AddVms { count: 1, memory_mib: 36 << 10, vcpus: 1 },
+        Change::AddVms { count: 1, memory_mib: 36 << 10, vcpus: 1, gpus: None },
     ];
     let mut scripts = Vec::from_iter(
         changes.into_iter().filter_map(|change| what_if_script(&evaluate(plan, change))),

@@ -278,45 +278,50 @@ impl Case {
 
     /// A copy with `count` additional probe VMs. They are ordinary VMs, so overhead applies.
     pub fn with_probe_vms(&self, count: u32) -> Case {
-        let (memory, vcpus) = self.probe.unwrap_or_else(|| self.most_common_size());
+        let (memory, vcpus) = self.probe.unwrap_or_else(|| self.median_size());
         let mut case = self.clone();
-        // They need the GPUs of most VMs of their size, or else of the VM with the fewest.
+        // They have the GPUs and reservations of most VMs of their size, or else the least of each.
         let equal = || {
             self.vms.iter().filter(|vm| {
                 (
                     vm.dynamic
-                        .map_or(vm.memory, |dynamic| dynamic.assigned.unwrap_or(dynamic.startup)),
+                        .map_or(vm.memory, |dynamic| dynamic.assigned.unwrap_or(dynamic.startup))
+                        + self.unused_gib(vm),
                     vm.vcpus,
                 ) == (memory, vcpus)
             })
         };
+        let demands = |vm: &OracleVm| (vm.gpus, vm.reserved_mhz, vm.reserved);
         let usual = equal()
-            .map(|vm| vm.gpus)
-            .max_by_key(|gpus| (equal().filter(|vm| vm.gpus == *gpus).count(), *gpus));
-        let gpus = usual.or(self.vms.iter().map(|vm| vm.gpus).min()).unwrap_or(0);
+            .map(demands)
+            .max_by_key(|own| (equal().filter(|vm| demands(vm) == *own).count(), *own));
+        let least = self.vms.iter().map(demands);
+        let least = least.reduce(|a, b| (a.0.min(b.0), a.1.min(b.1), a.2.min(b.2)));
+        let (gpus, reserved_mhz, reserved) = usual.or(least).unwrap_or_default();
         for _ in 0..count {
-            case.vms.push(OracleVm { gpus, ..OracleVm::new(memory, vcpus) });
+            let reserved = reserved.min(memory);
+            case.vms.push(OracleVm {
+                gpus,
+                reserved_mhz,
+                reserved,
+                ..OracleVm::new(memory, vcpus)
+            });
         }
         case
     }
 
-    /// The most common restart size, as GiB and vCPUs, of the running or counted VMs. Without
-    /// one, it is the median.
-    fn most_common_size(&self) -> (u64, u64) {
+    /// The configured GiB that a VM does not consume.
+    pub(super) fn unused_gib(&self, vm: &OracleVm) -> u64 {
+        if self.counts_consumed && vm.dynamic.is_none() && vm.reserved <= vm.memory { 2 } else { 0 }
+    }
+
+    /// The median full size, as GiB and vCPUs, of the running or counted VMs. Of two, it is the smaller.
+    fn median_size(&self) -> (u64, u64) {
         let counted = |vm: &&OracleVm| !vm.stopped || self.count_stopped;
-        let size = |vm: &OracleVm| (self.gib_to_restart(vm), vm.vcpus);
+        let size = |vm: &OracleVm| (self.gib_to_restart(vm) + self.unused_gib(vm), vm.vcpus);
         let mut sizes: Vec<(u64, u64)> = self.vms.iter().filter(counted).map(size).collect();
         sizes.sort_unstable();
-        let frequency = |size: &(u64, u64)| sizes.iter().filter(|other| *other == size).count();
-        let is_most_common = |size: &&(u64, u64)| {
-            sizes.iter().all(|other| other == *size || frequency(other) < frequency(size))
-        };
-        sizes
-            .iter()
-            .find(is_most_common)
-            .or(sizes.get(sizes.len() / 2))
-            .copied()
-            .unwrap_or(DEFAULT_PROBE)
+        sizes.get(sizes.len().saturating_sub(1) / 2).copied().unwrap_or(DEFAULT_PROBE)
     }
 
     /// Converts a raw case to an effective one.

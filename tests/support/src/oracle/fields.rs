@@ -144,6 +144,7 @@ pub const IRRELEVANT: &[&str] = &[
     "policy.controlPlaneNodes",
     "policy.controlPlaneNodesElsewhere",
     "policy.memoryRequestPercent",
+    "policy.supportConfirmed",
     "policy.cpuLoadMhz",
     "policy.cpuLoadVcpus",
     "policy.cpuLoadIsPeak",

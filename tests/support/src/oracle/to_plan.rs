@@ -106,9 +106,9 @@ impl Case {
                 maximum: Memory::from_gib(dynamic.maximum),
                 assigned: dynamic.assigned.map(Memory::from_gib),
             };
-        } else if self.counts_consumed && vm.reserved <= vm.memory {
-            // Only consumed memory counts, so the extra 2 GiB must not change any result.
-            group.memory = VmMemory::Static(Memory::from_gib(vm.memory + 2));
+        } else if self.unused_gib(vm) > 0 {
+            // Only consumed memory counts, so the unused part changes only the typical VM.
+            group.memory = VmMemory::Static(Memory::from_gib(vm.memory + self.unused_gib(vm)));
             group.memory_in_use = Some(memory);
         }
         let to_names =

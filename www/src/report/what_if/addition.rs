@@ -84,7 +84,7 @@ impl Addition {
 fn build_procedure(current: &Plan, result: &WhatIf, fix: Option<&Action>) -> Procedure {
     let stored = fix.and_then(|fix| fix.stored_plan(&result.plan));
     let plan = stored.as_ref().unwrap_or(&result.plan);
-    let assessment = fix.map_or(&result.after, |fix| &fix.then.assessment);
+    let (shown, assessment) = fix.map_or(result.after_steps(), |fix| (plan, &fix.then.assessment));
     let first_new_vm = result.before.cluster.vms.len() as u32;
     let new_vms = (first_new_vm..assessment.cluster.vms.len() as u32).map(VmIndex);
     let [before, after] = remedy_instructions(result);
@@ -105,7 +105,7 @@ fn build_procedure(current: &Plan, result: &WhatIf, fix: Option<&Action>) -> Pro
         plan: Shared::new(plan.clone()),
         change: ChangeSummary::new(Transition::new(current, plan)),
         before: result.before.uncounted_summary(),
-        after: assessment.uncounted_summary(),
-        board: board_after(plan, assessment, new_vms, Arrival::Added),
+        after: fix.map_or(&result.after, |_| assessment).uncounted_summary(),
+        board: board_after(shown, assessment, new_vms, Arrival::Added),
     }
 }

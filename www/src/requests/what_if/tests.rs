@@ -25,7 +25,7 @@ fn cluster(platform: PlatformId, vms: &[(u64, u32)]) -> Plan {
 }
 
 fn add_vms(plan: &Plan, name: &str, count: u32, gib: u32) -> Result<Addition, String> {
-    let row = NewVms { name: name.to_owned(), count, memory_mib: gib * 1024, vcpus: 1 };
+    let row = NewVms { name: name.to_owned(), count, memory_mib: gib * 1024, vcpus: 1, gpus: None };
     run_sync(AddVms(vec![row]), plan)
 }
 

@@ -26,7 +26,7 @@ use super::{Field, IS_DYNAMIC, SETTINGS, input_paths, rule_inputs};
 use crate::state::Edit;
 use crate::views::readiness::set_answer;
 
-const SCHEMA: &str = include_str!("../../../../docs/schema/plan-v10.schema.json");
+const SCHEMA: &str = include_str!("../../../../docs/schema/plan-v11.schema.json");
 
 /// The fields that identify the file format and its version, which are not editable.
 const FORMAT_FIELDS: [&str; 3] = ["$schema", "format", "version"];

@@ -65,10 +65,8 @@ impl Choice<'_> {
                 } else {
                     ""
                 };
-                let (name, platform) = (&column.name, platform(column));
                 format!(
-                    "{name}. {platform}. Start with {}, and make this change: {}. {}{witness}",
-                    row.hardware,
+                    "{start} That includes this change: {}. {}{witness}",
                     fix.title,
                     fix.outcome()
                 )

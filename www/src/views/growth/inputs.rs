@@ -109,7 +109,7 @@ pub fn fields(
             "VM size",
             GrowthInput::Memory,
             field(GrowthInput::Vcpus),
-            default_hint(plan.probe.is_some(), "the most frequent size", Edit::SetProbe(None)),
+            default_hint(plan.probe.is_some(), "the median size", Edit::SetProbe(None)),
         ),
         InputGroup::Growth => (
             "Monthly growth",

@@ -137,7 +137,7 @@ fn summary_sentence(option: &Column) -> Option<String> {
                 .filter(|fix| fix.status.recovers());
             let fixed = match fixed.count() {
                 0 => String::new(),
-                clusters => format!(" as they are, and {clusters} more with a fix"),
+                clusters => format!(", {clusters} of them with a fix"),
             };
             format!("{name}: {} ({title}). {}{fixed}.", answer.subject, Total::new(&rows).result())
         }
@@ -145,7 +145,7 @@ fn summary_sentence(option: &Column) -> Option<String> {
             let (status, reason) = (&answer.overview.label, &answer.overview.reason);
             let fix = answer.parts.first().and_then(|part| part.fix.as_ref());
             let fix = fix
-                .map_or(String::new(), |fix| format!(" Its fix: {}. {}", fix.title, fix.outcome()));
+                .map_or(String::new(), |fix| format!(" That includes this change: {}.", fix.title));
             format!("{name}: {} ({title}). {status}: {reason}{fix}", answer.subject)
         }
     })

@@ -1,10 +1,10 @@
 //! The content of the cluster form, and the plan that it describes.
 
-use headroom_model::edit::rooms::{survive_one_room, without_rooms};
+use headroom_model::edit::rooms::{ROOMS, RoomDesign, survive_one_room, without_rooms};
 use headroom_model::edit::typed::TypedCluster;
 use headroom_model::edit::{references, typed};
 use headroom_model::model::{
-    Plan, Platform, PlatformId, PlatformVersion, Scheduler, StorageKind, VmGroup,
+    Plan, Platform, PlatformId, PlatformVersion, Scheduler, StorageKind, VmGroup, WitnessPlace,
 };
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::{DiskSpace, parse_disk_space};
@@ -19,12 +19,19 @@ pub mod id {
     pub const SCHEDULER: &str = "quick-scheduler";
     pub const TARGET: &str = "quick-target";
     pub const STORAGE: &str = "quick-storage";
+    pub const WITNESS: &str = "quick-witness";
     pub const DRIVES: &str = "quick-drives";
     pub const DRIVE_SIZE: &str = "quick-drive-size";
 }
 
 /// The key of the target that is the loss of one of two rooms.
 pub const ROOM: &str = "room";
+
+/// The end of the key of a storage type that is mirrored between the rooms.
+pub const MIRRORED: &str = "-mirrored";
+
+/// The key of a witness in a third location.
+pub const ELSEWHERE: &str = "elsewhere";
 
 const MAX_DRIVES: u32 = 1_000;
 const TERABYTE: DiskSpace = DiskSpace::from_gigabytes(1_000);
@@ -51,6 +58,8 @@ pub struct ClusterDescription {
     pub tolerate: Option<u32>,
     /// Whether the hosts are divided between two rooms, and must survive the loss of one.
     pub two_rooms: bool,
+    /// The storage and the witness of those rooms.
+    pub rooms: RoomDesign,
 }
 
 impl Default for ClusterDescription {
@@ -68,6 +77,7 @@ impl Default for ClusterDescription {
             vms: vm_rows::presets([""; 3]),
             tolerate: None,
             two_rooms: false,
+            rooms: RoomDesign::default(),
         }
     }
 }
@@ -120,6 +130,7 @@ impl ClusterDescription {
             link: link_field::text(plan),
             tolerate: plan.policy.tolerate,
             two_rooms: joined.is_some(),
+            rooms: joined.as_ref().map(RoomDesign::new).unwrap_or_default(),
             chosen_storage: plan.storage.kind,
             drives: plan.storage.drives.map(|drives| drives.to_string()).unwrap_or_default(),
             drive_size: plan.storage.drive_size.map(terabytes).unwrap_or_default(),
@@ -159,7 +170,29 @@ impl ClusterDescription {
 
     /// Selects a storage type by its key. The assumed one stays blank.
     pub fn choose_storage(&mut self, key: &str) {
-        self.chosen_storage = StorageKind::of_key(key).filter(|kind| *kind != StorageKind::NotTold);
+        let kind = StorageKind::of_key(key.trim_end_matches(MIRRORED));
+        self.chosen_storage = kind.filter(|kind| *kind != StorageKind::NotTold);
+        self.rooms.is_mirrored = key.ends_with(MIRRORED);
+    }
+
+    /// Whether the storage is mirrored between two rooms.
+    pub fn is_mirrored(&self) -> bool {
+        self.two_rooms && self.rooms.is_mirrored
+    }
+
+    /// The location of the witness, which is [`ELSEWHERE`] or a name. Empty if it is not specified.
+    pub fn witness_key(&self) -> &str {
+        match &self.rooms.witness {
+            None => "",
+            Some(WitnessPlace::Elsewhere) => ELSEWHERE,
+            Some(WitnessPlace::FaultDomain(name)) => name,
+        }
+    }
+
+    /// Selects the location of the witness by its key.
+    pub fn set_witness(&mut self, key: &str) {
+        let room = ROOMS.contains(&key).then(|| WitnessPlace::FaultDomain(key.to_owned()));
+        self.rooms.witness = room.or((key == ELSEWHERE).then_some(WitnessPlace::Elsewhere));
     }
 
     /// The storage types that suit the platform. The first one is the default.
@@ -199,6 +232,11 @@ impl ClusterDescription {
         plan.policy.tolerate = self.tolerate;
         if self.two_rooms {
             survive_one_room(&mut plan);
+        }
+        // The design of the rooms ends with them.
+        let design = if self.two_rooms { self.rooms.clone() } else { RoomDesign::default() };
+        if (self.two_rooms || joined.is_some()) && design != RoomDesign::new(&plan) {
+            design.apply(&mut plan);
         }
         plan.policy.scheduler = self.scheduler.filter(|mode| plan.schedulers().contains(mode));
         if self.has_drives() {
@@ -295,6 +333,40 @@ mod tests {
 
         plan.vms[0].possible_owners = vec![plan.hosts[0].name.clone()];
         assert_eq!(ClusterDescription::from_plan(&plan), None);
+    }
+
+    #[test]
+    fn two_rooms_can_be_finished_and_undone() {
+        use headroom_assess::assess::checks::SummaryStatus;
+        for (platform, storage) in [
+            ("vsphere-8", "external"),
+            ("vsphere-8", "vsan-express"),
+            ("hyper-v-2022", "external"),
+            ("proxmox-ve", "external"),
+            ("proxmox-ve", "ceph"),
+        ] {
+            let mut form = description_for(PlatformId::Vsphere8);
+            form.set_platform(platform);
+            form.hosts[0][0] = "6".to_owned();
+            form.choose_storage(storage);
+            assert!(form.chosen_storage.is_some(), "{storage}");
+            form.set_target(ROOM);
+            form.choose_storage(&format!("{storage}{MIRRORED}"));
+            let status = |form: &ClusterDescription| {
+                let plan = form.plan(None).unwrap();
+                headroom_analysis::analysis::Analysis::for_plan(&plan).overview().unwrap().status()
+            };
+            assert!(!status(&form).recovers(), "{platform} {storage}");
+            form.set_witness(ROOMS[0]);
+            assert_eq!(status(&form), SummaryStatus::NotSafe, "{platform} {storage}");
+            form.set_witness(ELSEWHERE);
+            assert_eq!(status(&form), SummaryStatus::Safe, "{platform} {storage}");
+
+            let plan = form.plan(None).unwrap();
+            assert_eq!(ClusterDescription::from_plan(&plan).unwrap().rooms, RoomDesign::COMPLETE);
+            form.set_target("1");
+            assert_eq!(RoomDesign::new(&form.plan(Some(&plan)).unwrap()), RoomDesign::default());
+        }
     }
 
     #[test]

@@ -1,7 +1,9 @@
 //! The inputs of the cluster form. They are native controls, which work before the app has started.
 
+use super::description::{ELSEWHERE, MIRRORED};
 use headroom_assess::scheduler::schedulers_of;
 use headroom_model::base::words::counted;
+use headroom_model::edit::rooms::ROOMS;
 use headroom_model::model::{FailureUnit, Plan, Scheduler, StorageKind};
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::host::host_reserve;
@@ -47,6 +49,7 @@ impl Fields<'_> {
                 { for form.storage().map(|kind| self.storage(kind)) }
                 { self.scheduler() }
                 { self.target() }
+                if form.two_rooms { { self.witness() } }
             </>
         }
     }
@@ -101,13 +104,42 @@ impl Fields<'_> {
         }
     }
 
+    /// The location of the witness between two rooms.
+    fn witness(&self) -> Html {
+        let selected = self.content.witness_key().to_owned();
+        let rooms = ROOMS.map(|room| (room, format!("In {room}")));
+        let others =
+            [("", "Not decided".to_owned()), (ELSEWHERE, "In a third location".to_owned())];
+        let option = |(key, label): (&'static str, String)| html! { <option value={key} selected={key == selected}>{ label }</option> };
+        html! {
+            <Dropdown id={id::WITNESS} label="Witness or tie-breaker" value={selected.clone()}
+                onchange={self.edit(|form, key: String| form.set_witness(&key))}>
+                { for others.into_iter().chain(rooms).map(option) }
+            </Dropdown>
+        }
+    }
+
     fn storage(&self, selected: StorageKind) -> Html {
         let form = self.content;
         let label = |kind: StorageKind| match kind {
             StorageKind::NotTold => "Shared storage (assumed)",
             kind => kind.word().label,
         };
-        let option = |kind: StorageKind| html! { <option value={kind.word().key} selected={kind == selected}>{ label(kind) }</option> };
+        let key = |kind: StorageKind, is_mirrored| {
+            format!("{}{}", kind.word().key, if is_mirrored { MIRRORED } else { "" })
+        };
+        let selected = key(selected, form.is_mirrored());
+        let option = |(kind, is_mirrored): (StorageKind, bool)| {
+            let (key, rooms) = (
+                key(kind, is_mirrored),
+                if is_mirrored { ", mirrored between the rooms" } else { "" },
+            );
+            html! { <option selected={key == selected} value={key.clone()}>{ label(kind) }{ rooms }</option> }
+        };
+        let choices = form.storage_choices().into_iter().flat_map(|kind| {
+            let can_mirror = form.two_rooms && kind != StorageKind::NotTold;
+            [(kind, false)].into_iter().chain(can_mirror.then_some((kind, true)))
+        });
         let drives = TextInput::new(
             id::DRIVES,
             "Drives per host",
@@ -124,9 +156,9 @@ impl Fields<'_> {
             self.plan.and_then(|plan| Some(host_reserve(plan, plan.hosts.first()?).value));
         html! {
             <>
-                <Dropdown id={id::STORAGE} label="Storage" value={selected.word().key}
+                <Dropdown id={id::STORAGE} label="Storage" value={selected.clone()}
                     onchange={self.edit(|form, key: String| form.choose_storage(&key))}>
-                    { for form.storage_choices().into_iter().map(option) }
+                    { for choices.map(option) }
                 </Dropdown>
                 if form.has_drives() {
                     <div class="entries">{ drives.labeled(self.errors) }{ size.unit("TB").labeled(self.errors) }</div>

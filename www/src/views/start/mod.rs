@@ -6,7 +6,7 @@ mod exports;
 mod fields;
 mod form;
 mod params;
-mod pasting;
+pub mod pasting;
 pub mod row;
 pub(super) mod vm_rows;
 

@@ -21,7 +21,12 @@ pub fn write(form: &ClusterDescription) -> Vec<(String, String)> {
         ("tolerate", form.target_key()),
         ("rows", Vec::from_iter(form.vms.iter().map(row::encode)).join(",")),
     ];
-    params.map(|(name, value)| (name.to_owned(), value)).into()
+    let rooms = [
+        ("mirrored", if form.rooms.is_mirrored { "yes" } else { "" }.to_owned()),
+        ("witness", escape(form.witness_key())),
+    ];
+    let params = params.into_iter().chain(rooms.into_iter().filter(|(_, value)| !value.is_empty()));
+    params.map(|(name, value)| (name.to_owned(), value)).collect()
 }
 
 /// Decodes the form from URL parameters. Missing ones keep their defaults, and without any the form has
@@ -44,6 +49,8 @@ pub fn read(params: &[(String, String)]) -> ClusterDescription {
             "storage" => form.chosen_storage = StorageKind::of_key(value),
             "drives" => form.drives = unescape(value),
             "drivesize" => form.drive_size = unescape(value),
+            "mirrored" => form.rooms.is_mirrored = value == "yes",
+            "witness" => form.set_witness(&unescape(value)),
             "tolerate" => form.set_target(value),
             "rows" => form.vms = value.split(',').take(MAX_ROWS).map(row::decode).collect(),
             _ => {}

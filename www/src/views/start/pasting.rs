@@ -5,11 +5,20 @@
 use headroom_model::base::form_text::MemoryOwner;
 use headroom_model::base::size_table::{Role, SizeColumns, memory_unit, starts_with_digit};
 
-use super::row::{MAX_ROWS, Row};
+use super::row::{GPUS, Row};
 use crate::state::parse_cells;
 
-/// The columns of a [`Row`].
+/// The columns of a [`Row`] before its GPUs.
 const ROLES: [Role; 3] = [Role::Count, Role::Memory, Role::Cpus];
+
+/// The table that receives a paste.
+#[derive(Clone, Copy)]
+pub struct Shape {
+    pub owner: MemoryOwner,
+    /// Whether it shows its column of GPUs. Otherwise a fourth value without a header could mean anything.
+    pub shows_gpus: bool,
+    pub max_rows: usize,
+}
 
 /// The meaning of a pasted range.
 #[derive(Debug, PartialEq)]
@@ -29,8 +38,8 @@ pub struct Sizes {
     /// The form's column for each cell of a line.
     columns: Vec<usize>,
     lines: Vec<Vec<String>>,
-    /// Whether each line started with a label, for which the form has no field.
-    pub has_labels: bool,
+    /// The label that each line started with, if they had any.
+    pub labels: Vec<String>,
 }
 
 impl Sizes {
@@ -50,28 +59,23 @@ impl Sizes {
 }
 
 /// Reads `text` for the cursor's row and column. Returns `None` for a single value.
-pub fn read(text: &str, (first_row, column): (usize, usize), owner: MemoryOwner) -> Option<Pasted> {
-    let mut lines = parse_cells(&with_tabs(text))?;
-    for line in &mut lines {
-        while line.pop_if(|cell| cell.is_empty()).is_some() {}
-    }
-    lines.retain(|line| !line.is_empty());
+pub fn read(text: &str, (first_row, column): (usize, usize), shape: Shape) -> Option<Pasted> {
+    let mut lines = lines(text)?;
     let header = (!has_number(lines.first()?)).then(|| lines.remove(0));
     if lines.is_empty() || !lines.iter().all(|line| has_number(line)) {
         return Some(Pasted::Inventory);
     }
 
-    let mut sizes = Sizes { first_row, columns: Vec::new(), lines, has_labels: false };
-    let fits = first_row + sizes.lines.len() <= MAX_ROWS;
+    let sizes = Sizes { first_row, columns: Vec::new(), lines, labels: Vec::new() };
+    let fits = first_row + sizes.lines.len() <= shape.max_rows;
     Some(match header {
-        Some(header) if fits => {
-            with_header(sizes, &header, column, owner).map_or(Pasted::Inventory, Pasted::Sizes)
-        }
+        Some(header) if fits => with_header(sizes, &header, shape.owner)
+            // Without counts, each line may be one machine, unless it is pasted into its own column.
+            .filter(|sizes| sizes.columns.contains(&0) || sizes.columns[0] == column)
+            .map_or(Pasted::Inventory, Pasted::Sizes),
         Some(_) => Pasted::Inventory,
-        None if fits => {
-            sizes.has_labels = sizes.lines.iter().any(|line| starts_with_label(line));
-            without_header(sizes, column).map_or_else(Pasted::Refused, Pasted::Sizes)
-        }
+        None if fits => without_header(sizes, column, shape.shows_gpus)
+            .map_or_else(Pasted::Refused, Pasted::Sizes),
         None => Pasted::Refused(
             "The pasted rows do not fit in the form. Copy them with their column headers to \
              import them.",
@@ -79,17 +83,40 @@ pub fn read(text: &str, (first_row, column): (usize, usize), owner: MemoryOwner)
     })
 }
 
+/// Reads a table with headers whose first column has names. A line without a count is one VM.
+pub fn read_named(text: &str, first_row: usize) -> Option<Sizes> {
+    let mut lines = lines(text)?;
+    let mut labels = Vec::from_iter(lines.iter_mut().map(|line| line.remove(0)));
+    let header = lines.drain(..1.min(lines.len())).next().filter(|header| !header.is_empty())?;
+    Role::from_header(&labels.remove(0)).is_none().then_some(())?;
+    let sizes = Sizes { first_row, columns: Vec::new(), lines, labels };
+    let mut sizes = with_header(sizes, &header, MemoryOwner::Vm)?;
+    if !sizes.columns.contains(&0) {
+        sizes.columns.insert(0, 0);
+        sizes.lines.iter_mut().for_each(|line| line.insert(0, "1".to_owned()));
+    }
+    Some(sizes)
+}
+
+/// The lines that are not empty, without their empty last cells. Returns `None` for a single value.
+fn lines(text: &str) -> Option<Vec<Vec<String>>> {
+    let mut lines = parse_cells(&with_tabs(text))?;
+    for line in &mut lines {
+        while line.pop_if(|cell| cell.is_empty()).is_some() {}
+    }
+    lines.retain(|line| !line.is_empty());
+    Some(lines)
+}
+
 /// Assigns the columns by their headers. Returns `None` unless all are counts or sizes of `owner`.
-fn with_header(
-    mut sizes: Sizes,
-    header: &[String],
-    cursor: usize,
-    owner: MemoryOwner,
-) -> Option<Sizes> {
+fn with_header(mut sizes: Sizes, header: &[String], owner: MemoryOwner) -> Option<Sizes> {
     let other_owner = if owner == MemoryOwner::Vm { ["host", "node"] } else { ["vm", "vcpu"] };
     for cell in header {
-        let (role, words) = (Role::from_header(cell)?, cell.to_ascii_lowercase());
-        let column = ROLES.iter().position(|other| *other == role)?;
+        let (role, words) = (Role::from_header(cell), cell.to_ascii_lowercase());
+        let column = match words.trim() {
+            "gpu" | "gpus" | "gpu partitions" => GPUS,
+            _ => ROLES.iter().position(|other| Some(*other) == role)?,
+        };
         if sizes.columns.contains(&column) || other_owner.iter().any(|word| words.contains(word)) {
             return None;
         }
@@ -107,28 +134,30 @@ fn with_header(
             }
         }
     }
-    // Without counts, each line may be one machine, unless it is pasted into its own column.
-    (sizes.columns.contains(&0) || sizes.columns[0] == cursor).then_some(sizes)
+    Some(sizes)
 }
 
 /// Assigns the columns from the cursor on. Lines with a label are whole rows.
-fn without_header(mut sizes: Sizes, cursor: usize) -> Result<Sizes, &'static str> {
+fn without_header(
+    mut sizes: Sizes,
+    cursor: usize,
+    shows_gpus: bool,
+) -> Result<Sizes, &'static str> {
     let width = sizes.lines.iter().map(Vec::len).max().unwrap_or(0);
-    if sizes.has_labels {
-        if sizes.lines.iter().any(|line| line.len() != 1 + ROLES.len()) {
+    let columns = ROLES.len() + usize::from(shows_gpus);
+    if sizes.lines.iter().any(|line| starts_with_label(line)) {
+        if sizes.lines.iter().any(|line| !(1 + ROLES.len()..=1 + columns).contains(&line.len())) {
             return Err(
                 "The meaning of the pasted columns is unclear. Copy them with their headers.",
             );
         }
-        for line in &mut sizes.lines {
-            line.remove(0);
-        }
-        sizes.columns.extend(0..ROLES.len());
-    } else if width > ROLES.len() {
+        sizes.labels = sizes.lines.iter_mut().map(|line| line.remove(0)).collect();
+        sizes.columns.extend(0..width - 1);
+    } else if width > columns {
         return Err(
             "The pasted rows have more columns than the form. Copy them with their headers.",
         );
-    } else if cursor + width > ROLES.len() {
+    } else if cursor + width > columns {
         return Err("The pasted columns do not fit from this field on. Paste them further left.");
     } else {
         sizes.columns.extend(cursor..cursor + width);
@@ -162,10 +191,42 @@ fn with_tabs(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use super::super::row::MAX_ROWS;
     use super::*;
 
+    const VMS: Shape = Shape { owner: MemoryOwner::Vm, shows_gpus: false, max_rows: MAX_ROWS };
+
     fn read_vms(cursor: (usize, usize), text: &str) -> Option<Pasted> {
-        read(text, cursor, MemoryOwner::Vm)
+        read(text, cursor, VMS)
+    }
+
+    fn filled(sizes: &Sizes) -> Vec<String> {
+        let mut rows = Vec::new();
+        sizes.fill(&mut rows, ["", "8", "2", ""]);
+        rows.iter().map(|row| row.join(" ")).collect()
+    }
+
+    #[test]
+    fn gpus_are_read_under_their_header_or_into_their_column() {
+        for (shows_gpus, text) in [
+            (true, "3\t24\t6\t2"),
+            (true, "cad\t3\t24\t6\t2"),
+            (false, "GPUs;Count;Memory;vCPUs\n2;3;24;6"),
+        ] {
+            let pasted = read(text, (0, 0), Shape { shows_gpus, ..VMS });
+            let Some(Pasted::Sizes(sizes)) = pasted else { panic!("{text}") };
+            assert_eq!(filled(&sizes), ["3 24 6 2"], "{text}");
+        }
+    }
+
+    #[test]
+    fn a_named_line_without_a_count_is_one_vm() {
+        let sizes = read_named("Name\tMemory (GB)\tvCPUs\nerp\t48\t8", 0).unwrap();
+        assert_eq!(
+            (filled(&sizes), sizes.labels),
+            (vec!["1 48 8 ".to_owned()], vec!["erp".to_owned()])
+        );
+        assert_eq!(read_named("Name\tMemory\tHost\nerp\t48\tn1", 0), None);
     }
 
     #[test]
@@ -189,7 +250,7 @@ mod tests {
                 Vec::from_iter(rows.iter().map(|row| row[..3].join(" "))).join(", "),
                 expected
             );
-            assert_eq!(sizes.has_labels, text.starts_with("mail"), "{text}");
+            assert_eq!(!sizes.labels.is_empty(), text.starts_with("mail"), "{text}");
         }
         for text in ["12", "1,5", "2 x 16", "12\n"] {
             assert_eq!(read_vms((0, 0), text), None, "{text}");
@@ -213,7 +274,8 @@ mod tests {
         ] {
             assert_eq!(read_vms((0, 0), text), Some(Pasted::Inventory), "{text}");
         }
-        let vms = read("Count,Memory,vCPUs\n9,8,2", (0, 0), MemoryOwner::Host);
+        let vms =
+            read("Count,Memory,vCPUs\n9,8,2", (0, 0), Shape { owner: MemoryOwner::Host, ..VMS });
         assert_eq!(vms, Some(Pasted::Inventory));
     }
 

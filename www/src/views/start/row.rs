@@ -1,5 +1,9 @@
 //! One row in a table of sizes, as it is typed or pasted.
 
+use headroom_model::base::form_text::MemoryOwner;
+use headroom_model::edit::typed::{Size, parse};
+
+use crate::kit::inputs::FormErrors;
 use crate::percent::{escape_row, unescape_cells};
 
 /// The maximum number of rows in a form. For more VM sizes, an import is more practical.
@@ -20,4 +24,19 @@ pub fn encode(row: &Row) -> String {
 /// Reverses [`encode`].
 pub fn decode(text: &str) -> Row {
     unescape_cells(text.splitn(GPUS + 1, ':'))
+}
+
+/// Parses a row, and records the error of each cell under the ID of its column.
+pub fn parse(
+    row: &Row,
+    owner: MemoryOwner,
+    errors: &mut FormErrors,
+    id: impl Fn(usize) -> String,
+) -> Option<Size> {
+    let record = |messages: [Option<String>; 4]| {
+        for (column, message) in messages.into_iter().enumerate() {
+            message.into_iter().for_each(|message| errors.add(&id(column), message));
+        }
+    };
+    parse::row(row.each_ref().map(String::as_str), owner).map_err(record).ok()
 }

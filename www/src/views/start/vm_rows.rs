@@ -4,17 +4,17 @@ use headroom_model::base::form_text::MemoryOwner;
 use headroom_model::base::words::capitalized;
 use headroom_model::edit::typed;
 use headroom_model::edit::typed::Size;
-use headroom_model::edit::typed::parse::{check_total, gpu_count, max_count, row_memory};
+use headroom_model::edit::typed::parse::{check_total, row_memory};
 use headroom_model::model::{Plan, VmGroup};
 use headroom_model::units::Memory;
 use yew::prelude::*;
 
-use super::pasting::{self, Pasted};
-use super::row::GPUS;
+use super::pasting::{self, Pasted, Shape};
+use super::row::{self, GPUS};
 pub use super::row::{MAX_ROWS, Row};
 use crate::browser::clipboard::pasted_text;
 use crate::browser::dom::focus_soon;
-use crate::kit::inputs::{self, FormErrors, TextInput};
+use crate::kit::inputs::{FormErrors, TextInput};
 use crate::kit::{Icon, patches};
 use crate::state::{Action, Notice, Patch};
 
@@ -111,19 +111,9 @@ impl SizeTable {
     /// Parses the rows that have a count.
     pub fn parse(self, rows: &[Row], errors: &mut FormErrors) -> Vec<Size> {
         let mut sizes = Vec::new();
-        for (row, [count, memory, cpus, gpus]) in
-            rows.iter().enumerate().filter(|(_, row)| has_count(row))
-        {
-            let count =
-                errors.check(&self.id(row, 0), inputs::integer(count, 0..=max_count(self.owner)));
-            let memory = errors.check(&self.id(row, 1), row_memory(memory, self.owner));
-            let cpus = errors.check(&self.id(row, 2), inputs::cpu_count(cpus));
-            let gpus = if gpus.trim().is_empty() { Ok(0) } else { gpu_count(gpus) };
-            let gpus = errors.check(&self.id(row, GPUS), gpus);
-            if let (Some(count), Some(memory), Some(cpus), Some(gpus)) = (count, memory, cpus, gpus)
-            {
-                sizes.push(Size { row, count, memory, cpus, gpus });
-            }
+        for (row, cells) in rows.iter().enumerate().filter(|(_, row)| has_count(row)) {
+            let size = row::parse(cells, self.owner, errors, |column| self.id(row, column));
+            sizes.extend(size.map(|size| Size { row, ..size }));
         }
 
         let first = self.id(rows.iter().position(|row| *row != REMOVED).unwrap_or(0), 0);
@@ -139,19 +129,21 @@ impl SizeTable {
     fn on_paste(
         self,
         cursor: (usize, usize),
+        shows_gpus: bool,
         onchange: &Callback<Patch<Vec<Row>>>,
         dispatch: &Callback<Action>,
     ) -> Callback<Event> {
         let (onchange, dispatch) = (onchange.clone(), dispatch.clone());
         Callback::from(move |event: Event| {
             let text = pasted_text(&event).unwrap_or_default();
-            let Some(pasted) = pasting::read(&text, cursor, self.owner) else {
+            let shape = Shape { owner: self.owner, shows_gpus, max_rows: MAX_ROWS };
+            let Some(pasted) = pasting::read(&text, cursor, shape) else {
                 return;
             };
             event.prevent_default();
             match pasted {
                 Pasted::Sizes(sizes) => {
-                    let has_labels = sizes.has_labels;
+                    let has_labels = !sizes.labels.is_empty();
                     // A paste is an undo step of its own.
                     dispatch.emit(Action::EndTyping);
                     onchange.emit(Patch::new(move |rows| sizes.fill(rows, self.new_row)));
@@ -206,7 +198,7 @@ impl SizeTable {
             let input = input
                 .placeholder(if [0, GPUS].contains(&column) { "0" } else { "" })
                 .in_row(errors);
-            html! { <div onpaste={self.on_paste((row, column), onchange, dispatch)}>{ input }</div> }
+            html! { <div onpaste={self.on_paste((row, column), shows_gpus, onchange, dispatch)}>{ input }</div> }
         };
         let line = |row: usize| {
             let neighbor = shown

@@ -36,6 +36,7 @@ pub fn view(page: Page<'_>) -> Html {
     let (vms, errors) = rows.parse();
     let prefers_second = page.model.view_state.view == MORE_HEADROOM;
     let inventory = ShownPlan(page.model.assessed_plan().clone());
+    let has_gpus = inventory.0.hosts.iter().any(|host| host.gpu_parts > Some(0));
     let leads_with_headroom = prefers_second || view_state.view == "growth";
     let onchange = page.dispatch.reform(move |patch| VmRows::edit(patch, size));
     html! {
@@ -43,7 +44,7 @@ pub fn view(page: Page<'_>) -> Html {
             <PlanChoice offered={offered(page.model)} {prefers_second}>
                 <div class="calc add-vms">
                     if leads_with_headroom { { growth::headroom_card(page, answers) } }
-                    { form(&rows, &vms, &errors, &onchange) }
+                    { form(&rows, &vms, &errors, has_gpus, &onchange, page.dispatch) }
                     if errors.first_id().is_none() {
                         <AdditionResult request={AddVms(vms)} {inventory} dispatch={page.dispatch} open={page.open} />
                     } else {

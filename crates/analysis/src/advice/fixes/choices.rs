@@ -37,6 +37,8 @@ pub(crate) struct Hardware {
     leads: bool,
     /// Fewer vCPUs for some VMs, if that avoids the purchase.
     fewer_vcpus: Option<Action>,
+    /// More GPUs for the present hosts, if those are short.
+    more_gpus: Option<Action>,
     /// The upgrade to recommend.
     pub(crate) upgrade: Option<Action>,
     /// The other of two upgrades: the smallest that leaves room for a VM, and the one to a usual size.
@@ -143,7 +145,11 @@ impl Hardware {
         let reduce = || wide_vms::reduction(trial, &start);
         let fewer_vcpus =
             leads.then(|| budget::separate(budget::limit(effort), reduce).0).flatten();
+        let add_gpus = || super::gpus::upgrade(trial, &start);
+        let more_gpus =
+            leads.then(|| budget::separate(budget::limit(effort), add_gpus).0).flatten();
         Hardware {
+            more_gpus,
             fewer_vcpus,
             problems: unapplied.into_warnings(),
             plain_upgrade: OnceLock::new(),
@@ -185,7 +191,7 @@ impl Hardware {
             });
         }
         purchases.extend(&self.second_upgrade);
-        purchases.splice(..0, &self.fewer_vcpus);
+        purchases.splice(..0, self.fewer_vcpus.iter().chain(&self.more_gpus));
         purchases.retain(|action| self.is_cause && action.is_fix_for(baseline));
         purchases
     }

@@ -12,20 +12,25 @@ use headroom_assess::assess::checks::cpu::{
     MAX_VCPUS_PER_CORE, UNLIMITED_VCPUS_PER_CORE, uses_default_ratio, vcpus_and_cores,
     vcpus_by_load,
 };
+use headroom_assess::assess::checks::{Check, support};
 use headroom_assess::assess::checks::{
     CheckState, Summary, decisive_guess, impossible_overcommit, tiering,
 };
 use headroom_assess::scheduler::Evidence;
 use headroom_model::base::code;
 use headroom_model::base::sorting::inserted;
+use headroom_model::edit::rooms::survives_one_room;
 use headroom_model::model::Scheduler;
 use headroom_model::model::{
     Assumable, CheckKind, FailureUnit, HostState, ImportNote, NoteResult, Plan, Power, Priority,
     StorageKind, WitnessPlace,
 };
 use headroom_model::units::CpuRatio;
+use headroom_solver::cluster::Location;
 use headroom_solver::cluster::PlanRules;
 use headroom_solver::cluster::{Cluster, HostIndex, VmIndex};
+use headroom_solver::survival::Health;
+use headroom_solver::survival::storage::Pool;
 
 use super::super::recommendation::Change;
 use super::PlanEvaluation;
@@ -100,10 +105,20 @@ pub(super) fn for_unconfirmed<'a>(
     if is_unconfirmed(CheckKind::Storage) {
         confirm_storage(&mut draft, current);
     }
+    draft.edit(|plan| assume_third_place(plan, assessment));
+    draft.edit(|plan| {
+        let is_open = |finding: &Check| finding.state == CheckState::Unconfirmed;
+        support::findings(plan).iter().any(is_open).then_some(())?;
+        plan.policy.support_confirmed = Some(true);
+        Some(Fix::ConfirmSupport)
+    });
     if is_unconfirmed(CheckKind::Restart) && impossible_overcommit(plan).is_some() {
         draft.edit(|plan| plan.policy.memory_overcommit.take().map(|_| Fix::RemoveOvercommit));
     }
-    if is_unconfirmed(CheckKind::Quorum) && plan.policy.two_node == Some(true) {
+    if is_unconfirmed(CheckKind::Quorum)
+        && plan.policy.two_node == Some(true)
+        && !plan.is_kubevirt()
+    {
         draft.edit(|plan| {
             plan.policy.two_node = Some(false);
             plan.policy.witness = Some(assessment.ground.quorum.recommended_witness());
@@ -151,13 +166,40 @@ fn confirm_storage(draft: &mut Draft, current: &PlanEvaluation) {
         plan.storage.protection.map(Fix::ConfirmProtection)
     });
     // `ground.data` is the storage model, which is absent if no storage type is specified.
-    if assessment.ground.data.is_none() && assessment.cluster.failure_unit == FailureUnit::Site {
-        draft.assume(Assumable::StorageKind, |plan| {
-            plan.storage.kind = Some(StorageKind::External);
-            plan.storage.place = Some(WitnessPlace::Elsewhere);
-            Some(Fix::ConfirmSiteStorage)
-        });
+    let (has_rooms, model) = (survives_one_room(draft.plan()), assessment.ground.data.as_ref());
+    let assume_mirror = |plan: &mut Plan| {
+        (plan.storage.kind, plan.storage.mirrored) = (Some(StorageKind::External), Some(true));
+        Some(Fix::ConfirmMirror)
+    };
+    let is_unplaced = |pool: &Pool| pool.is_external() && pool.storage.place == Location::NotTold;
+    match model {
+        None if has_rooms => draft.assume(Assumable::StorageKind, assume_mirror),
+        None if assessment.cluster.failure_unit == FailureUnit::Site => {
+            draft.assume(Assumable::StorageKind, |plan| {
+                plan.storage.kind = Some(StorageKind::External);
+                plan.storage.place = Some(WitnessPlace::Elsewhere);
+                Some(Fix::ConfirmSiteStorage)
+            });
+        }
+        Some(model) if has_rooms && model.pools.first().is_some_and(is_unplaced) => {
+            draft.edit(|plan| plan.storage.mirrored.is_none().then(|| assume_mirror(plan))?);
+        }
+        _ => {}
     }
+}
+
+/// Puts a witness or a tie-breaker without a location into a third one, if the result depends on that.
+fn assume_third_place(plan: &mut Plan, assessment: &Assessment) -> Option<Fix> {
+    let health = assessment.ground.after(assessment.target());
+    let has_tie_breaker = plan.storage.mirrored == Some(true) && survives_one_room(plan);
+    let has_data_witness = assessment.cluster.storage.iter().any(|pool| pool.witness.is_some());
+    let decides = health.votes == Health::IfElsewhere
+        || has_tie_breaker
+        || has_data_witness && health.data == Health::IfElsewhere;
+    (decides && plan.policy.witness_place.is_none()).then(|| {
+        plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
+        Fix::ConfirmThirdPlace
+    })
 }
 
 /// Lifts the default vCPU-to-core ratio if the cluster exceeds it. A measured load still applies,

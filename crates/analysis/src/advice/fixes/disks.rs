@@ -37,6 +37,9 @@ pub(super) fn storage_survival_steps(
     let Some(pool) = storage.weakest(failures).filter(|_| health != Health::Kept) else {
         return Vec::new();
     };
+    if pool.is_external() && survives_one_room(plan) && plan.pools.is_empty() {
+        return vec![if pool.storage.is_mirrored { Fix::ThirdPlace } else { Fix::MirrorStorage }];
+    }
     if pool.is_external() {
         let pools = storage.pools.iter().filter(|pool| {
             pool.is_external()

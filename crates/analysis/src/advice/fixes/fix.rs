@@ -66,6 +66,13 @@ pub enum Fix {
         /// The amount for each of them.
         memory: Memory,
     },
+    /// Add GPUs or GPU partitions to hosts in service.
+    AddGpus {
+        /// The number for each host.
+        gpus: u32,
+        /// Whether only the hosts that already have some get them.
+        spares_others: bool,
+    },
     /// Give VMs only as many vCPUs as the hosts that remain after a failure can run.
     ReduceVcpus {
         /// The names of the VMs.
@@ -98,6 +105,8 @@ pub enum Fix {
     KeepCopiesApart(FailureUnit),
     /// Move these external pools to a third location. Pool 0 is `plan.storage`.
     StorageElsewhere(Vec<usize>),
+    /// Mirror the external storage between two rooms, with its tie-breaker in a third location.
+    MirrorStorage,
     /// Move the witness of host-based storage to a third location.
     DataWitnessElsewhere,
     /// Meet the requirement of a readiness check.
@@ -200,6 +209,12 @@ pub enum Fix {
     ConfirmProtection(Protection),
     /// Specify that the disks are on storage that survives the failure of any site.
     ConfirmSiteStorage,
+    /// Specify that the disks are mirrored between two rooms.
+    ConfirmMirror,
+    /// Specify that the witness is in a third location.
+    ConfirmThirdPlace,
+    /// Verify that the platform supports what no source shows.
+    ConfirmSupport,
     /// Enter the capacity of the storage that replaces the imported one.
     ConfirmDiskSpace,
     /// Check that the hosts mount the datastores of the VMs that a merge has added.
@@ -236,6 +251,12 @@ pub enum Assumption {
     Protection(Protection),
     /// The storage survives the failure of any site.
     SiteStorage,
+    /// The storage is mirrored between two rooms.
+    Mirror,
+    /// The witness is in a third location.
+    ThirdPlace,
+    /// The platform supports the design.
+    Support,
     /// The disks fit in new storage, or in that of the cluster that they join.
     DisksFit,
 }
@@ -250,7 +271,9 @@ impl Assumption {
             Assumption::NoOtherObstacle => "no-other-obstacle",
             Assumption::Protection(_) => "data-protection",
             Assumption::DisksFit => "disks-fit",
-            Assumption::SiteStorage => "site-storage",
+            Assumption::SiteStorage | Assumption::Mirror => "site-storage",
+            Assumption::ThirdPlace => "witness-elsewhere",
+            Assumption::Support => "vendor-support",
         }
     }
 }
@@ -325,6 +348,9 @@ impl Fix {
             | Fix::LimitCpuByLoad(_)
             | Fix::RemoveOvercommit
             | Fix::ConfirmSiteStorage
+            | Fix::ConfirmMirror
+            | Fix::ConfirmThirdPlace
+            | Fix::ConfirmSupport
             | Fix::LeaveDown { .. }
             | Fix::LeaveBoundDown { .. }
             | Fix::AddMonitors(_)
@@ -350,7 +376,7 @@ impl Fix {
             Fix::AcceptCpuRatio(_) | Fix::ReduceVcpus { .. } => {
                 Traits { cost: Cost::Wish, ..setting }
             }
-            Fix::AddMemory(_) | Fix::AddMemoryTo { .. } => {
+            Fix::AddMemory(_) | Fix::AddMemoryTo { .. } | Fix::AddGpus { .. } => {
                 Traits { cost: Cost::Purchase, ..setting }
             }
             Fix::ShareDisks(_) | Fix::AddDiskSpace(_) => Traits { cost: Cost::Work, ..setting },
@@ -370,6 +396,7 @@ impl Fix {
             Fix::Protect(_)
             | Fix::KeepCopiesApart(_)
             | Fix::StorageElsewhere(_)
+            | Fix::MirrorStorage
             | Fix::LinkSpeed(_)
             | Fix::SharedDisk(..)
             | Fix::Enlarge { month: None, .. }
@@ -459,6 +486,9 @@ impl Fix {
             Fix::ConfirmActiveMemory => Some(Assumption::EnoughDram),
             Fix::ConfirmDiskSpace | Fix::ConfirmDatastores => Some(Assumption::DisksFit),
             Fix::ConfirmSiteStorage => Some(Assumption::SiteStorage),
+            Fix::ConfirmMirror => Some(Assumption::Mirror),
+            Fix::ConfirmThirdPlace => Some(Assumption::ThirdPlace),
+            Fix::ConfirmSupport => Some(Assumption::Support),
             _ => None,
         }
     }

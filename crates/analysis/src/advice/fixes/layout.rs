@@ -54,6 +54,10 @@ pub(super) fn changes(fix: &Fix, before: &Plan) -> Vec<Change> {
                 }
             }
         }
+        Fix::MirrorStorage => {
+            (plan.storage.mirrored, plan.storage.place) = (Some(true), None);
+            plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
+        }
         Fix::DataWitnessElsewhere => {
             // Host-based storage has a witness by default, so clear an explicit
             // `Witness::None`.

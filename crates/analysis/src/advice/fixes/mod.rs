@@ -48,6 +48,7 @@ mod effect;
 pub mod evaluation;
 mod exceptions;
 mod fix;
+mod gpus;
 pub mod grounds;
 mod host_purchase;
 mod lasting;

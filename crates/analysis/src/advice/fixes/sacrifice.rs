@@ -39,6 +39,7 @@ pub(super) fn of_fix(before: Baseline, fix: &Fix) -> Option<Sacrifice> {
         | Fix::Enlarge { .. }
         | Fix::AddDrives { .. }
         | Fix::StorageElsewhere(_)
+        | Fix::MirrorStorage
         | Fix::LinkSpeed(_) => Some(Sacrifice::Hardware),
         _ => match fix.cost() {
             Cost::Setting | Cost::Moves | Cost::Work => None,

@@ -6,16 +6,18 @@
 #[non_exhaustive]
 #[allow(missing_docs, reason = "each variant describes its fields")]
 pub enum Change {
-    /// Adds protected VMs of one size, with the average disks of the existing ones.
-    AddVms { count: u32, memory_mib: u32, vcpus: u32 },
+    /// Adds protected VMs of one size, with the average disks of the existing ones. They have the reservations and
+    /// labels of most VMs of that size, and also their GPUs unless `gpus` is set.
+    AddVms { count: u32, memory_mib: u32, vcpus: u32, gpus: Option<u32> },
     /// Deletes a VM.
     RemoveVm { vm: String },
     /// Gives a VM this static memory and these vCPUs.
     ResizeVm { vm: String, memory_mib: u32, vcpus: u32 },
     /// Migrates a VM, with those that must share its host.
     MoveVm { vm: String, host: String },
-    /// Adds hosts of one size, which are otherwise like the plan's most common host.
-    AddHosts { count: u32, memory_mib: u32, cores: u32 },
+    /// Adds hosts of one size, which are otherwise like the plan's most common host. That includes its GPUs,
+    /// unless `gpus` is set.
+    AddHosts { count: u32, memory_mib: u32, cores: u32, gpus: Option<u32> },
     /// Gives a host this memory and these cores.
     ResizeHost { host: String, memory_mib: u32, cores: u32 },
     /// Empties a host for maintenance. It keeps its vote until it reboots.

@@ -109,8 +109,8 @@ impl EditedPlan {
             plan.pin_cpu_load();
         }
         match change {
-            Change::AddVms { count, memory_mib, vcpus } => {
-                self.add_vms(*count, *memory_mib, *vcpus)?
+            Change::AddVms { count, memory_mib, vcpus, gpus } => {
+                self.add_vms(*count, *memory_mib, *vcpus, *gpus)?
             }
             Change::RemoveVm { vm } => remove_vm(plan, vm)?,
             Change::ResizeVm { vm, memory_mib, vcpus } => resize_vm(plan, vm, *memory_mib, *vcpus)?,
@@ -125,8 +125,8 @@ impl EditedPlan {
                 }
                 self.targets.insert(vm.clone(), host.clone());
             }
-            Change::AddHosts { count, memory_mib, cores } => {
-                add_hosts(plan, *count, *memory_mib, *cores)?
+            Change::AddHosts { count, memory_mib, cores, gpus } => {
+                add_hosts(plan, *count, *memory_mib, *cores, *gpus)?
             }
             Change::ResizeHost { host, memory_mib, cores } => {
                 let position = names::isolate_host(plan, host)?;
@@ -154,11 +154,18 @@ impl EditedPlan {
         Ok(())
     }
 
-    fn add_vms(&mut self, count: u32, memory_mib: u32, vcpus: u32) -> Result<(), Problem> {
+    fn add_vms(
+        &mut self,
+        count: u32,
+        memory_mib: u32,
+        vcpus: u32,
+        gpus: Option<u32>,
+    ) -> Result<(), Problem> {
         let plan = &self.plan;
         check_count(count, plan.vm_count(), MAX_VMS, "VMs")?;
         let size = ProbeVm { memory: Memory::from_mib(memory_mib.into()), vcpus };
-        self.new_vms.push(new_vms(plan, &self.new_vms, size, count));
+        let added = new_vms(plan, &self.new_vms, size, count);
+        self.new_vms.push(VmGroup { gpu_parts: gpus.unwrap_or(added.gpu_parts), ..added });
         Ok(())
     }
 
@@ -266,10 +273,19 @@ impl EditedPlan {
     }
 }
 
-fn add_hosts(plan: &mut Plan, count: u32, memory_mib: u32, cores: u32) -> Result<(), Problem> {
+fn add_hosts(
+    plan: &mut Plan,
+    count: u32,
+    memory_mib: u32,
+    cores: u32,
+    gpus: Option<u32>,
+) -> Result<(), Problem> {
     check_count(count, plan.host_count(), MAX_HOSTS, "hosts")?;
     let template = most_common_host(plan).unwrap_or_else(|| HostGroup::new("", Memory::ZERO, 0));
-    let host = new_host(plan, &template, memory_mib, cores);
+    let mut host = new_host(plan, &template, memory_mib, cores);
+    if let Some(gpus) = gpus {
+        host.gpu_parts = (gpus > 0).then_some(gpus);
+    }
     *plan = with_hosts(plan, &host, count);
     Ok(())
 }

@@ -102,7 +102,7 @@ fn host_changes(before: &Plan, after: &Plan) -> Vec<Change> {
 
 fn add_hosts(template: &HostGroup, count: u32) -> Change {
     let memory_mib = u32::try_from(template.memory.kib() / 1024).unwrap_or(u32::MAX);
-    Change::AddHosts { count, memory_mib, cores: template.cores }
+    Change::AddHosts { count, memory_mib, cores: template.cores, gpus: None }
 }
 
 /// The changes that install restart preferences. `cluster` has the plan's VMs.

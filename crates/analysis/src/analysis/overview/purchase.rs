@@ -45,6 +45,7 @@ impl Needs {
             Fix::Buy(_)
             | Fix::AddMemory(_)
             | Fix::AddMemoryTo { .. }
+            | Fix::AddGpus { .. }
             | Fix::AddDiskSpace(_)
             | Fix::Enlarge { .. }
             | Fix::AddDrives { .. }

@@ -34,6 +34,8 @@ pub enum Conversion {
     },
     /// The VMs can do without this many of the largest hosts, which is at least one.
     SpareHosts(u32),
+    /// The hosts that are bought take the VMs that the others lack the memory for.
+    OnNewHosts,
 }
 
 impl Conversion {
@@ -61,6 +63,16 @@ impl Conversion {
         } else {
             Conversion::SpareHosts(spare)
         })
+    }
+
+    /// The conversion if hosts are bought first, which turns `before` into `after`.
+    pub(super) fn with_new_hosts(self, before: &Plan, after: &Plan) -> Conversion {
+        let Conversion::Short { missing, is_on_present_platform } = self else { return self };
+        let [before, after] = [before, after].map(|plan| capacities_kib(plan).iter().sum::<u64>());
+        match missing.minus(Memory::from_kib(after.saturating_sub(before))) {
+            Memory::ZERO => Conversion::OnNewHosts,
+            missing => Conversion::Short { missing, is_on_present_platform },
+        }
     }
 
     /// Whether the old and the new cluster can each keep a spare beside the host that is reinstalled.

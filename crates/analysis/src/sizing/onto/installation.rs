@@ -38,9 +38,10 @@ use crate::sizing::request::{Request, STORAGE_KINDS};
 use crate::sizing::reserve::{follow_present, has_same_software};
 use crate::sizing::sources::stores_on_hosts;
 use crate::sizing::template::Template;
+use crate::sizing::trial::Trial;
 use crate::sizing::trial::keeps_scheduler;
 use crate::sizing::workload::Workload;
-use crate::sizing::{rooms, vendor_limits};
+use crate::sizing::{large_vms, rooms};
 
 pub(super) fn build(
     inputs: &Inputs,
@@ -58,7 +59,7 @@ pub(super) fn build(
     plan.datacenter = inputs.owners[0].datacenter.clone().filter(|_| inputs.owners.len() == 1);
     changes
         .extend(goal.platform_vm.iter().map(|vm| format!("The platform adds the VM {}.", vm.name)));
-    plan.vms.extend(goal.platform_vm);
+    plan.vms.extend(goal.platform_vm.clone());
     plan.import_notes = findings(inputs, workload, request);
     set_hosts(&mut plan, inputs);
     let has_rooms = rooms::has_rooms(&plan);
@@ -108,9 +109,17 @@ pub(super) fn build(
     } else {
         None
     };
-    vendor_limits::check(&plan)?;
     add_witness(&mut plan, &cluster)?;
     plan.policy.scheduler = scheduler(&plan)?;
+    let mut treatments = treatments(&plan, workload);
+    if !large_vms::groups(&plan, &cluster).is_empty()
+        && let Some(trial) =
+            Trial::for_large_vms(&plan, &goal, Effort::thorough(&plan).to_decide(&plan))?
+    {
+        plan = trial.checked.plan().clone();
+        treatments.push("a rule for the largest VMs");
+        changes.push(large_vms::note(&plan, trial.checked.assessment()));
+    }
 
     let sources = Vec::from_iter(workload.sources().cloned());
     let (of_vms, about_vms) = vm_changes(&sources, &plan.hosts);
@@ -124,7 +133,7 @@ pub(super) fn build(
         raw_per_host,
         space_purchase,
         buys_storage: lacks_storage && (inputs.has_new_hardware() || !is_on_hosts),
-        treatments: [treatments(&plan, workload), of_vms].concat(),
+        treatments: [treatments, of_vms].concat(),
         notes,
         plan,
     })
@@ -301,6 +310,7 @@ fn keep_location_target(plan: &mut Plan, source: &Plan, inputs: &Inputs) {
         plan.storage.apart = owner.storage.apart.filter(|unit| has_locations(&plan.hosts, *unit));
     } else if owner.storage_kind() == StorageKind::External {
         (plan.storage.kind, plan.storage.place) = (owner.storage.kind, owner.storage.place.clone());
+        plan.storage.mirrored = owner.storage.mirrored;
     }
 }
 
@@ -339,7 +349,7 @@ fn add_storage_finding(plan: &mut Plan, raw: Option<DiskSpace>) {
 }
 
 /// Adds the platform's witness if quorum survives the failures only with one.
-fn add_witness(plan: &mut Plan, cluster: &Cluster) -> Result<(), Problem> {
+pub(super) fn add_witness(plan: &mut Plan, cluster: &Cluster) -> Result<(), Problem> {
     let quorum = Quorum::from_cluster(cluster);
     if quorum.after(cluster.failures) == Health::Lost
         || rooms::has_rooms(plan) && quorum.counts_votes() && plan.policy.witness.is_none()

@@ -20,6 +20,7 @@ pub use installation::storage_name;
 pub use margins::{Margin, assumed_reserved_cores, exceeded_margins};
 pub use space::SpacePurchase;
 
+use crate::advice::fixes::Action;
 use headroom_model::base::problem::{Problem, Severity};
 use headroom_model::edit::typed::{Size, TypedCluster};
 use headroom_model::model::{
@@ -149,7 +150,7 @@ impl Fit {
 
     /// The disk space to buy instead, so that this many more average VMs fit. `None` if a host supports less.
     pub fn space_for(&self, more_vms: u32) -> Option<SpacePurchase> {
-        let limit = super::vendor_limits::max_raw_per_host(&self.plan);
+        let limit = headroom_assess::assess::checks::support::max_raw_per_host(&self.plan);
         SpacePurchase::for_more_vms(&self.plan, self.space_purchase, more_vms).filter(|purchase| {
             !matches!((purchase, limit), (SpacePurchase::Drives(raw), Some(limit)) if *raw > limit)
         })
@@ -158,6 +159,24 @@ impl Fit {
     /// Short names for the ways in which the VMs are treated differently than today.
     pub fn treatments(&self) -> &[&'static str] {
         &self.treatments
+    }
+
+    /// This option after one of its fixes. New hosts may need no witness, and can take VMs during a conversion.
+    pub fn after_fix(&self, fix: &Action) -> Fit {
+        let mut fit = Fit { plan: fix.then.plan.clone(), ..self.clone() };
+        if self.keeps_running || fit.plan.host_count() <= self.plan.host_count() {
+            return fit;
+        }
+        let mut plan = fit.plan.clone();
+        plan.policy.witness = None;
+        if validated(&plan)
+            .and_then(|cluster| installation::add_witness(&mut plan, &cluster))
+            .is_ok()
+        {
+            fit.plan = plan;
+        }
+        fit.conversion = self.conversion.map(|old| old.with_new_hosts(&self.plan, &fit.plan));
+        fit
     }
 
     /// This workload, with the plan of one of the clusters among which it is divided.

@@ -97,6 +97,7 @@ fn hosts_needed_by_a_restricted_vm_stay_on() {
         |plan| plan.vms[0].possible_owners = vec!["h0".to_owned(), "h1".to_owned()],
         |plan| plan.vms[0].copies_on = vec!["h1".to_owned()],
         |plan| {
+            plan.set_platform(headroom_model::model::PlatformId::HyperV2025);
             plan.vms[0].gpu_parts = 1;
             for host in &mut plan.hosts[..2] {
                 host.gpu_parts = Some(1);

@@ -33,14 +33,24 @@ fn azure_local_matches_the_odin_sizer() {
         // ODIN adds up the memory and gets 4, but each host takes only one of these VMs.
         ((5, 250, 8), 100, (512, 32, 6), 6),
     ] {
-        let sized = first_design(
-            &with_disks(AzureLocal, group, gigabytes),
-            &with_drives(host_request(gib, cores), drives),
-        );
+        let mut plan = with_disks(AzureLocal, group, gigabytes);
+        // ODIN keeps the space to rebuild a host.
+        plan.storage.host_rebuild_space = Some(true);
+        let sized = first_design(&plan, &with_drives(host_request(gib, cores), drives));
         assert_eq!(sized.hosts(), hosts, "{group:?}: {:#?}", sized.needs);
         assert_eq!(sized.clusters[0].vm_count(), u64::from(group.0) + 1, "the resource bridge");
         assert_passes(&sized);
     }
+}
+
+/// 7 hosts have 42 drives of 3.84 TB. Without 4 reserve drives, three copies leave 48.6 TB.
+#[test]
+fn storage_spaces_direct_keeps_only_its_reserve_drives() {
+    let plan = with_disks(AzureLocal, (60, 8, 2), 900);
+    let sized = first_design(&plan, &with_drives(host_request(512, 32), 6));
+    let need = sized.needs.iter().find(|need| need.constraint == Constraint::DiskSpace).unwrap();
+    assert_eq!(sized.hosts(), 8);
+    assert!(need.reason.contains("7 hosts can store only 48.6 TB"), "{}", need.reason);
 }
 
 #[test]
@@ -131,6 +141,6 @@ fn splits_storage_that_exceeds_one_cluster() {
         &with_disks(AzureLocal, (200, 4, 1), 900),
         &with_drives(host_request(512, 32), 6),
     );
-    assert_eq!((sized.clusters.len(), sized.hosts()), (2, 28));
+    assert_eq!((sized.clusters.len(), sized.hosts()), (2, 26));
     assert_passes(&sized);
 }

@@ -259,11 +259,15 @@ fn describe_shortage(
             {
                 return check;
             } else {
+                let lacks_gpus =
+                    worst.shortage.is_some_and(|lack| lack.dimension == Dimension::GpuParts);
                 // Once the cluster keeps running, such a scheduler starts these VMs regardless.
                 let check = fail(if keeps_running || assessment.simulator.checks_capacity() {
-                    format!("If {clause}, {names} cannot restart.")
+                    let cause = if lacks_gpus { ", because too few GPUs are free" } else { "" };
+                    format!("If {clause}, {names} cannot restart{cause}.")
                 } else {
-                    format!("If {clause}, there is no capacity for {names}.")
+                    let lack = if lacks_gpus { "are too few GPUs" } else { "is no capacity" };
+                    format!("If {clause}, there {lack} for {names}.")
                 });
                 return check
                     .with_effect(RestartEffect::VmsDown)

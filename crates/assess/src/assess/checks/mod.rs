@@ -19,6 +19,7 @@ mod scope;
 mod spread;
 mod storage;
 mod summary;
+pub mod support;
 pub mod tiering;
 pub mod words;
 
@@ -108,6 +109,7 @@ pub struct Findings {
     /// The sentence about a default host reserve, if the VMs would fit with a smaller one.
     assumed_reserve: Option<String>,
     assumes_two_node: bool,
+    has_two_fenced_nodes: bool,
 }
 
 impl Findings {
@@ -122,6 +124,7 @@ impl Findings {
             required_labels: labels::requirement(plan),
             limits: limits.cloned().collect(),
             assumes_two_node: plan.assumes_two_node(),
+            has_two_fenced_nodes: plan.has_two_fenced_nodes(),
             counts_configured_memory: plan.platform.overcommits_memory()
                 && plan.policy.memory_basis != Some(MemoryBasis::Consumed),
             warnings: problems.iter().map(|problem| problem.code.0).collect(),
@@ -283,11 +286,14 @@ impl Assessment {
         self.findings.oversized = capacity::oversized_vm(plan, &self.cluster);
         self.findings.assumed_reserve = None;
         self.findings.soft_affinity = rules::affinity_broken_by_failure(plan, self, effort);
+        let unsupported = support::findings(plan);
+        let storage =
+            storage::measured_state(plan, self).fold(storage::check(plan, self), Check::worst_of);
         self.findings.precomputed = vec![
             (restart::impossible_overcommit(plan).into_iter())
                 .fold(restart::check(plan, self), Check::worst_of),
-            storage::measured_state(plan, self).fold(storage::check(plan, self), Check::worst_of),
-            ha::check(plan, &self.cluster, &self.findings.ha),
+            support::apply(&unsupported, storage),
+            support::apply(&unsupported, ha::check(plan, &self.cluster, &self.findings.ha)),
             cpu::check(plan, &self.cluster),
         ];
     }

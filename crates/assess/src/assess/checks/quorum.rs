@@ -25,6 +25,13 @@ pub(super) fn check(assessment: &Assessment, target: u32) -> Check {
     let clause = failures_clause(cluster, target);
     let is_assumed = |plane: ControlPlane| plane.is_assumed && quorum.voting.hosts >= plane.nodes;
     match quorum.after(target) {
+        Health::Lost if target == 1 && assessment.findings.has_two_fenced_nodes => result(
+            CheckState::Unconfirmed,
+            "OpenShift's two nodes with fencing keep running only if the other node is fenced, \
+             which Headroom does not check."
+                .to_owned(),
+        )
+        .and("Test a failover, or add an arbiter node."),
         Health::Lost if quorum.control_plane.is_some_and(is_assumed) => result(
             CheckState::Unconfirmed,
             format!("Three control-plane nodes are assumed, which can lose quorum if {clause}."),

@@ -107,6 +107,9 @@ fn pool_phrase(pool: &Pool) -> String {
 fn describe_tolerance(assessment: &Assessment, pool: &Pool) -> String {
     let cluster = &assessment.cluster;
     let noun = failure_noun(cluster, 1);
+    if pool.storage.is_mirrored {
+        return format!("The mirrored storage stops if its tie-breaker fails with a {noun}.");
+    }
     if pool.is_external() {
         return format!("The external storage can fail with a {noun}.");
     }
@@ -181,14 +184,32 @@ fn describe_monitors(assessment: &Assessment, model: &StorageModel) -> String {
 /// The unconfirmed result if availability depends on the unspecified location of external storage
 /// or a witness.
 fn location_unknown(assessment: &Assessment, model: &StorageModel, target: u32) -> Check {
+    let noun = failure_noun(&assessment.cluster, 1);
+    let unconfirmed =
+        |finding, action| new_check(CheckState::Unconfirmed, finding).and(action).serious();
+    let has_two_places = assessment.cluster.failure_units.len() == 2;
     let subject = match model.weakest(target) {
+        Some(pool) if pool.storage.is_mirrored && !has_two_places => {
+            let finding = format!("It is not known which {noun}s have the mirrored storage.");
+            return unconfirmed(
+                finding,
+                "Enter “elsewhere” as its location if it survives the target.",
+            );
+        }
+        Some(pool) if pool.storage.is_mirrored => "the tie-breaker of the mirror".to_owned(),
+        Some(pool) if pool.is_external() && has_two_places => {
+            let finding = format!(
+                "Disks stay available only if {} is mirrored between the {noun}s, or outside both.",
+                pool_phrase(pool)
+            );
+            return unconfirmed(finding, "Enter that, or its location.");
+        }
         Some(pool) if !pool.is_external() => format!("the witness of {}", pool_phrase(pool)),
         Some(pool) => pool_phrase(pool),
         None => "the storage".to_owned(),
     };
-    let noun = failure_noun(&assessment.cluster, 1);
     let finding = format!("Disks stay available only if {subject} is outside every {noun}.");
-    new_check(CheckState::Unconfirmed, finding).and("Enter its location.").serious()
+    unconfirmed(finding, "Enter its location.")
 }
 
 /// The result for disks that stay available. It describes the least tolerant pool on the hosts, and

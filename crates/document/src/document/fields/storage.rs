@@ -86,6 +86,13 @@ pub struct Storage {
     /// site is then assumed to have two. Default: no.
     #[cfg_attr(feature = "schema", schemars(extend("since10" = true)))]
     pub tie_breaker: Option<bool>,
+    /// Whether external storage without a `place` is mirrored between two sites or fault domains. Its tie-breaker is at
+    /// `policy.witnessPlace`. Default: no.
+    #[cfg_attr(feature = "schema", schemars(extend("since11" = true)))]
+    pub mirrored: Option<bool>,
+    /// Whether Storage Spaces Direct keeps the space to rebuild the failed hosts, beyond its reserve drives. Default: no.
+    #[cfg_attr(feature = "schema", schemars(extend("since11" = true)))]
+    pub host_rebuild_space: Option<bool>,
 }
 
 /// An additional pool, volume or datastore.

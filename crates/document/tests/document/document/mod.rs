@@ -126,7 +126,7 @@ fn each_kind_of_invalid_text_has_a_specific_error() {
     assert_rejected("{}", "E3002", &["format"]);
     assert_rejected(r#"{"format":"tool","version":1}"#, "E3002", &["tool"]);
     assert_rejected(r#"{"format":"headroom-plan"}"#, "E3002", &["version"]);
-    assert_rejected(&valid.replace(": 1,", ": 11,"), "E3003", &["11"]);
+    assert_rejected(&valid.replace(": 1,", ": 12,"), "E3003", &["12"]);
     assert_rejected(&valid[..valid.len() / 2], "E3001", &["EOF"]);
     assert_rejected(&valid.replace("cores", "kores"), "E3001", &["kores"]);
     assert_rejected(&valid.replace("524288", "-1"), "E3001", &[]);

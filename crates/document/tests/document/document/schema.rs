@@ -10,7 +10,7 @@ use test_support::arbitrary;
 use test_support::json_schema::schema_violations;
 use test_support::wording;
 
-const SCHEMAS: [&str; 10] = [
+const SCHEMAS: [&str; 11] = [
     include_str!("../../../../../docs/schema/plan-v1.schema.json"),
     include_str!("../../../../../docs/schema/plan-v2.schema.json"),
     include_str!("../../../../../docs/schema/plan-v3.schema.json"),
@@ -21,6 +21,7 @@ const SCHEMAS: [&str; 10] = [
     include_str!("../../../../../docs/schema/plan-v8.schema.json"),
     include_str!("../../../../../docs/schema/plan-v9.schema.json"),
     include_str!("../../../../../docs/schema/plan-v10.schema.json"),
+    include_str!("../../../../../docs/schema/plan-v11.schema.json"),
 ];
 
 /// The fields and constraints of the versions up to this one never change.
@@ -397,8 +398,8 @@ fn assert_rejected(change: impl Fn(&mut Value)) {
 #[test]
 fn schema_and_decoder_both_reject_invalid_documents() {
     assert_rejected(|document| document["format"] = "other".into());
-    // Version 11 does not exist, and `witnessPlace` needs version 2.
-    assert_rejected(|document| document["version"] = 11.into());
+    // Version 12 does not exist, and `witnessPlace` needs version 2.
+    assert_rejected(|document| document["version"] = 12.into());
     assert_rejected(|document| document["network"] = json!({"insecure": true}));
     assert_rejected(|document| document["assumed"] = json!({"platform": "proxmox-ve"}));
     assert_rejected(|document| document["policy"] = json!({"witnessPlace": "elsewhere"}));

@@ -228,7 +228,7 @@ fn each_kind_of_invalid_link_has_a_specific_error() {
     assert_rejected("1", "E3102", &[]);
     assert_rejected(&payload[..payload.len() - 9], "E3102", &["9"]);
     assert_rejected(&format!("{}…", &payload[..60]), "E3102", &[]);
-    assert_rejected(&payload.replacen('2', "C", 1), "E3104", &["12", "11"]);
+    assert_rejected(&payload.replacen('2', "D", 1), "E3104", &["13", "12"]);
     let flipped = if payload.ends_with('A') { "w" } else { "A" };
     let damaged = format!("{}{flipped}{}", &payload[..40], &payload[41..]);
     assert_rejected(&damaged, "E3103", &[]);

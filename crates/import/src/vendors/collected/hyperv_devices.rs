@@ -11,7 +11,7 @@ use super::fields::Fields;
 use crate::devices::Device;
 use crate::inventory::short_name;
 
-const PARTITION: &str = "GPU partition";
+const PARTITION: &str = headroom_model::model::AccessLimits::GPU_PARTITION;
 
 /// Enters each host's GPU partitions, if a VM has one and every host reports its number.
 pub(super) fn read_hosts(cluster: &mut CollectedCluster, inventory: &Value) {

@@ -204,7 +204,7 @@ fn live_mappings(envelope: &Envelope<'_>) -> Result<Interner<String>, Problem> {
 fn reserve_zfs_cache(cluster: &mut CollectedCluster, nodes: &Interner<&String>) {
     const ASSUMED_CACHE: Finding = Finding::informational(
         CheckKind::Capacity,
-        "The reserve of {} includes an assumed ZFS cache of 10% of memory, at most 16 GiB. Nodes installed before Proxmox VE 8.1 use up to 50%.",
+        "The reserve of {} includes an assumed ZFS cache of 10% of memory, at most 16 GiB. Nodes installed before Proxmox VE 8.1 use up to 50%, or 62.5% from ZFS 2.3.",
     );
     for index in 0..cluster.plan.hosts.len() {
         let host = &cluster.plan.hosts[index];

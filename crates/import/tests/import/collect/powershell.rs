@@ -261,7 +261,12 @@ fn hyper_v_counts_gpu_partitions_and_virtual_sans() {
         return;
     };
     for (case, restarts) in [("gpu", false), ("gpu-offline", true)] {
-        let plan = open(&links[case]);
+        let mut plan = open(&links[case]);
+        // Windows Server 2019 restarts none of these VMs.
+        let analysis = headroom_analysis::analysis::Analysis::for_plan(&plan);
+        assert_eq!(analysis.overview().unwrap().status().key(), "not-safe", "{case}");
+        drop(analysis);
+        plan.set_platform(headroom_model::model::PlatformId::HyperV2025);
         // No further VM would get a partition after a failure.
         let analysis = headroom_analysis::analysis::Analysis::for_plan(&plan);
         assert_eq!(analysis.overview().unwrap().status().key(), "tight", "{case}");
@@ -269,8 +274,13 @@ fn hyper_v_counts_gpu_partitions_and_virtual_sans() {
         assert_eq!((plan.hosts[0].gpu_parts, vm.gpu_parts), (Some(2), 1), "{case}");
         assert_eq!(vm.restarts_to_move, restarts, "{case}");
     }
-    assert_unsafe(&open(&links["gpu-full"]), Capacity, Fail, "every partition is taken");
-    assert_unconfirmed(&open(&links["gpu-unknown"]), &[Rules]);
+    let on_2025 = |case: &str| {
+        let mut plan = open(&links[case]);
+        plan.set_platform(headroom_model::model::PlatformId::HyperV2025);
+        plan
+    };
+    assert_unsafe(&on_2025("gpu-full"), Capacity, Fail, "every partition is taken");
+    assert_unconfirmed(&on_2025("gpu-unknown"), &[Rules]);
     assert_eq!(open(&links["healthy"]).hosts[0].gpu_parts, None);
     assert_safe(&open(&links["san"]));
     assert_unsafe(&open(&links["san-on-one"]), Storage, Fail, "hv2 lacks the SAN");

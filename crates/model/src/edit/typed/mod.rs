@@ -26,6 +26,13 @@ pub struct Size {
     pub gpus: u32,
 }
 
+impl Size {
+    /// The memory of each, rounded up to whole MiB.
+    pub fn memory_mib(self) -> u32 {
+        u32::try_from(self.memory.kib().div_ceil(1024)).unwrap_or(u32::MAX)
+    }
+}
+
 /// A cluster that is described by sizes instead of an inventory.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TypedCluster {

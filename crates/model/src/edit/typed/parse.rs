@@ -2,9 +2,25 @@
 
 use std::ops::RangeInclusive;
 
+use super::Size;
 use crate::base::form_text::{MemoryOwner, ambiguous_memory_warning};
 use crate::model::bounds::{MAX_CPUS, MAX_HOST_MEMORY, MAX_HOSTS, MAX_VM_MEMORY, MAX_VMS};
 use crate::units::{Memory, count, parse_count};
+
+/// The most GPUs or GPU partitions in a row.
+pub const MAX_GPUS: u32 = 1_024;
+
+/// Parses the count, the memory, the CPUs and the GPUs of a row. It fails with the error of each of those cells.
+pub fn row(cells: [&str; 4], owner: MemoryOwner) -> Result<Size, [Option<String>; 4]> {
+    let [count, memory, cpus, gpus] = cells;
+    let count = integer(count, 1..=max_count(owner));
+    match (count, row_memory(memory, owner), cpu_count(cpus), gpu_count(gpus)) {
+        (Ok(count), Ok(memory), Ok(cpus), Ok(gpus)) => {
+            Ok(Size { row: 0, count, memory, cpus, gpus })
+        }
+        (count, memory, cpus, gpus) => Err([count.err(), memory.err(), cpus.err(), gpus.err()]),
+    }
+}
 
 /// Parses a whole number within a range.
 pub fn integer(text: &str, range: RangeInclusive<u32>) -> Result<u32, String> {
@@ -23,8 +39,7 @@ pub fn cpu_count(text: &str) -> Result<u32, String> {
 }
 
 /// Parses a number of GPUs or GPU partitions. An empty text means none.
-pub fn gpu_count(text: &str) -> Result<u32, String> {
-    const MAX_GPUS: u32 = 1_024;
+fn gpu_count(text: &str) -> Result<u32, String> {
     if text.trim().is_empty() { Ok(0) } else { integer(text, 0..=MAX_GPUS) }
 }
 

@@ -108,7 +108,7 @@ impl Quorum {
         match (survives(lost.loses_witness), survives(lost.may_lose_witness)) {
             (false, _) => Health::Lost,
             (true, true) => Health::Kept,
-            (true, false) => self.health_if_location_unknown(),
+            (true, false) => Health::IfElsewhere,
         }
     }
 
@@ -132,7 +132,7 @@ impl Quorum {
             |tolerated: Option<u32>| tolerated.is_some_and(|tolerated| tolerated >= failures);
         match (is_enough(certain), is_enough(if_external)) {
             (true, _) => Health::Kept,
-            (false, true) => self.health_if_location_unknown(),
+            (false, true) => Health::IfElsewhere,
             (false, false) => Health::Lost,
         }
     }
@@ -318,12 +318,6 @@ impl Quorum {
     /// Whether the witness is a disk, which shares the location of its storage.
     pub fn witness_is_a_disk(&self) -> bool {
         self.voters.witness_is_a_disk()
-    }
-
-    /// The result when survival depends on an unspecified witness location. Most witnesses may be
-    /// in a third location, but a disk is assumed to share a location with the hosts that use it.
-    fn health_if_location_unknown(&self) -> Health {
-        if self.witness_is_a_disk() { Health::Lost } else { Health::IfElsewhere }
     }
 
     /// The votes that are unavailable while these hosts are down, including those of offline hosts.

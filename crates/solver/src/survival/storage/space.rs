@@ -120,10 +120,14 @@ impl Pool {
     /// The first number of failures, up to `failures`, after which the data does not fit, with the
     /// capacity at that point. `None` if it fits, or too few locations remain to rebuild.
     pub fn first_too_small(&self, failures: u32) -> Option<(u32, DiskSpace)> {
-        let max_failures = failures.min(self.storage.units.len() as u32);
-        let mut capacities =
-            (0..=max_failures).filter_map(|failures| Some((failures, self.usable(failures)?)));
-        capacities.find(|(_, capacity)| *capacity < self.storage.used)
+        self.required_capacities(failures).find(|(_, capacity)| *capacity < self.storage.used)
+    }
+
+    /// The capacities that the data must fit in, each with its number of failures, up to `failures`.
+    pub fn required_capacities(&self, failures: u32) -> impl Iterator<Item = (u32, DiskSpace)> {
+        let rebuilt = if self.storage.rebuilds_hosts { failures } else { 0 };
+        let max_failures = rebuilt.min(self.storage.units.len() as u32);
+        (0..=max_failures).filter_map(|failures| Some((failures, self.usable(failures)?)))
     }
 
     /// The capacity when completely full, including offline hosts, if known.

@@ -6,6 +6,7 @@ use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::capacity::gpus::lacks_gpus;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_assess::assess::checks::cpu::MAX_VCPUS_PER_CORE;
+use headroom_assess::assess::checks::{CheckState, support};
 use headroom_model::base::words::{alternatives, capitalized, counted, list};
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::units::count;
@@ -180,6 +181,7 @@ fn purchase(action: &Action) -> String {
     let parts = [
         action.upgrade_size().map(|(total, _)| total.to_string()),
         (hosts > 0).then(|| counted(hosts, "host", "hosts")),
+        action.fixes().any(|fix| matches!(fix, Fix::AddGpus { .. })).then(|| "GPUs".to_owned()),
         action.adds_disk_space().then(|| "disk space".to_owned()),
     ];
     let bought = list(parts.into_iter().flatten(), usize::MAX);
@@ -235,6 +237,16 @@ fn cautions(overview: Overview, actions: &[&Action]) -> Vec<String> {
 }
 
 fn without_fix(overview: Overview) -> Vec<String> {
+    let findings = support::findings(overview.plan());
+    if let Some(limit) = findings.into_iter().find(|check| check.state == CheckState::Fail) {
+        // The remedy of the headline is already shown with it.
+        let is_headline = overview.assessment().summary().headline == limit.finding;
+        let cause = "The platform is the limit, so more memory or hosts would not help.";
+        return [cause.to_owned()]
+            .into_iter()
+            .chain((!is_headline).then_some(limit.detail))
+            .collect();
+    }
     let advice = overview.analysis().next_actions(&mut |_| {});
     let limit = advice.and_then(|advice| advice.now.limit());
     if let Some(limit) = limit.filter(|_| overview.assessment().cluster.exceeded_limit().is_some())
@@ -245,7 +257,7 @@ fn without_fix(overview: Overview) -> Vec<String> {
         "No setting, memory upgrade or number of additional hosts was found to be enough."
             .to_owned(),
     ];
-    // The search buys only hosts like the present ones, which may have too few GPUs.
+    // The search adds only a few GPUs to a host.
     if lacks_gpus(overview.plan(), &overview.assessment().cluster, &overview.summary()) {
         notes.push(
             "Add GPUs to the hosts, or buy hosts with more GPUs. To check how many are enough, \

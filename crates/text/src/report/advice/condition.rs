@@ -142,6 +142,9 @@ fn assumed_clause(assumption: Assumption) -> String {
             format!("the data is stored with {}", protection.word().phrase)
         }
         Assumption::DisksFit => "the disks fit".to_owned(),
+        Assumption::Mirror => "the storage is mirrored between the rooms".to_owned(),
+        Assumption::ThirdPlace => "the witness is in a third location".to_owned(),
+        Assumption::Support => "the platform supports it".to_owned(),
         Assumption::SiteStorage => "the storage survives the loss of any site".to_owned(),
     }
 }

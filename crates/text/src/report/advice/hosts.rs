@@ -80,3 +80,9 @@ pub(super) fn why_too_few(trial: &Trial) -> String {
         _ => format!("Host capacity may be sufficient, but {obstacle}."),
     }
 }
+
+/// The GPUs of an upgrade and their hosts, as the object of “add”.
+pub(super) fn added_gpus(gpus: u32, spares_others: bool) -> String {
+    let hosts = if spares_others { "each host that has GPUs" } else { "each host" };
+    format!("{} to {hosts}", counted(gpus.into(), "GPU partition", "GPU partitions"))
+}

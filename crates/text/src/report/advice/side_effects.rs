@@ -8,6 +8,7 @@ use headroom_assess::assess::blocking_rules::VmRule;
 use headroom_assess::assess::checks::CheckState;
 use headroom_assess::migration::timeout;
 use headroom_model::base::words::list;
+use headroom_model::model::StorageKind;
 use headroom_model::model::pacemaker::INFINITY;
 use headroom_model::model::{CheckKind, HostGroup, Plan, PlatformId, Scheduler};
 use headroom_model::settings::choices::Choice;
@@ -87,7 +88,7 @@ pub(super) fn for_fix(action: &Action, fix: &Fix) -> Option<String> {
         Fix::AddMemoryTo { hosts, .. } if hosts.len() == 1 => {
             "If a VM fits on no other host, it must stop during the upgrade."
         }
-        Fix::AddMemory(_) | Fix::AddMemoryTo { .. } => {
+        Fix::AddMemory(_) | Fix::AddMemoryTo { .. } | Fix::AddGpus { .. } => {
             "Upgrade the hosts one at a time. If a VM fits on no other host, it must stop meanwhile."
         }
         Fix::ReduceVcpus { .. } => FEWER_VCPUS,
@@ -117,6 +118,11 @@ pub(super) fn for_fix(action: &Action, fix: &Fix) -> Option<String> {
         }
         Fix::Protect(_) if action.weakens_protection() => "This gives up a copy of the data.",
         Fix::Protect(_) => "This copies data, and can need more disk space.",
+        Fix::KeepCopiesApart(_)
+            if action.then.plan.storage_kind() == StorageKind::StorageSpacesDirect =>
+        {
+            "Existing data does not follow new fault domains, so you must build the pool again."
+        }
         Fix::KeepCopiesApart(_) => "This copies data between the hosts.",
         _ => return None,
     };

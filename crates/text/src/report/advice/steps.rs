@@ -195,6 +195,20 @@ pub fn instruction(fix: &Fix, plan: &Plan, assessment: &Assessment) -> String {
              that survives the loss of any site."
                 .to_owned()
         }
+        Fix::ConfirmMirror => "Enter whether the storage is mirrored between the rooms.".to_owned(),
+        Fix::ConfirmThirdPlace => {
+            "Enter where the witness or the storage's tie-breaker runs.".to_owned()
+        }
+        Fix::ConfirmSupport => {
+            "Ask your vendor whether the platform supports this, and enter the answer.".to_owned()
+        }
+        Fix::MirrorStorage => {
+            "Mirror the storage between the rooms, with its tie-breaker in a third location."
+                .to_owned()
+        }
+        Fix::AddGpus { gpus, spares_others } => {
+            format!("Add {}.", super::hosts::added_gpus(*gpus, *spares_others))
+        }
         Fix::ReplaceTwoNode => "Replace the two_node option with a quorum device.".to_owned(),
         Fix::Witness { .. }
             if plan.import_notes.iter().any(ImportNote::is_about_failed_witness) =>

@@ -66,6 +66,7 @@ pub(super) fn is_complete_phrase(fix: &Fix) -> bool {
             Fix::EnableHa
                 | Fix::EnableHostMonitoring
                 | Fix::AddMemory(_)
+                | Fix::AddGpus { .. }
                 | Fix::Buy(_)
                 | Fix::SetScheduler(_)
                 | Fix::AutomateDrs
@@ -138,9 +139,10 @@ pub(super) fn fix_phrase(fix: &Fix) -> String {
         }
         Fix::ConfirmLabels(_) => "specify where VMs may run",
         Fix::ConfirmActiveMemory => "check the active memory",
-        Fix::ConfirmSiteStorage | Fix::ConfirmDiskSpace | Fix::ConfirmProtection(_) => {
-            "confirm the storage"
-        }
+        Fix::ConfirmSiteStorage
+        | Fix::ConfirmMirror
+        | Fix::ConfirmDiskSpace
+        | Fix::ConfirmProtection(_) => "confirm the storage",
         Fix::SupplyInput(_) => "import what is missing",
         Fix::Inspect { .. } => "check the import's findings",
         Fix::RemoveOvercommit | Fix::ConfirmDatastores | Fix::ConfirmVersion(_) => {
@@ -158,6 +160,12 @@ pub(super) fn fix_phrase(fix: &Fix) -> String {
             return format!("change the data protection to {}", protection.word().phrase);
         }
         Fix::KeepCopiesApart(_) => "separate the copies of the data",
+        Fix::MirrorStorage => "mirror the storage between the rooms",
+        Fix::ConfirmThirdPlace => "confirm the location of the witness",
+        Fix::ConfirmSupport => "confirm the vendor's support",
+        Fix::AddGpus { gpus, spares_others } => {
+            return format!("add {}", super::hosts::added_gpus(*gpus, *spares_others));
+        }
         Fix::StorageElsewhere(_) => "move the storage to another location",
         Fix::Settle { code, .. } => return format!("meet readiness check {code}"),
         Fix::HostsVote => "change the quorum mode",

@@ -3,6 +3,7 @@
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::sizing::storage_name;
 use headroom_assess::assess::checks::cpu::UNLIMITED_VCPUS_PER_CORE;
+use headroom_assess::assess::checks::support::needed_fencing;
 use headroom_assess::assess::checks::{CheckState, StorageGuess, Summary, storage_assumptions};
 use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::model::{
@@ -169,7 +170,11 @@ impl Assumptions {
             _ if plan.is_assumed(Assumable::StorageKind) => {
                 let spans_sites = kind == StorageKind::External
                     && plan.storage.place == Some(WitnessPlace::Elsewhere);
-                let reach = if spans_sites { " that survives the loss of a site" } else { "" };
+                let reach = match plan.storage.mirrored {
+                    Some(true) => " that is mirrored between the rooms",
+                    _ if spans_sites => " that survives the loss of a site",
+                    _ => "",
+                };
                 self.add(KIND, key(kind), format!("{}{reach}", storage_name(kind)));
             }
             Some(own) if kind == StorageKind::External => {
@@ -237,6 +242,11 @@ impl Assumptions {
         }
         if is_assumed(CheckKind::Ha) {
             self.add("policy.haEnabled", AssumedValue::Flag(true), manager::restart_phrase(plan));
+        }
+        if let Some(fencing) =
+            needed_fencing(plan).filter(|_| plan.policy.support_confirmed.is_none())
+        {
+            self.add("policy.supportConfirmed", AssumedValue::Flag(true), fencing);
         }
         if let Some((path, phrase)) = manager::pod_limit(plan) {
             self.add_setting(plan, path, &phrase);

@@ -74,5 +74,6 @@ fn figure(overview: Overview) -> Figure {
         None => (number, format!("You {addition}")),
     };
     let unit = if headroom.vms == 1 { "more VM" } else { "more VMs" };
-    Figure::new(&value, &format!("{unit} of {}", headroom.size.memory), line)
+    let demands = crate::report::headroom::demand_suffix(headroom);
+    Figure::new(&value, &format!("{unit} of {}{demands}", headroom.size.memory), line)
 }

@@ -7,6 +7,7 @@ use headroom_analysis::capacity::memory_sizes::nominal;
 use headroom_analysis::sizing::{Columns, Fit, Price, SpacePurchase};
 use headroom_assess::assess::Assessment;
 use headroom_model::base::words::{counted, list};
+use headroom_model::model::HostState;
 use headroom_model::model::{HostGroup, Plan, Witness};
 use headroom_model::units::DiskSpace;
 use headroom_solver::cluster::Dimension;
@@ -36,6 +37,18 @@ pub fn fix_items(action: &Action, before: Overview) -> Vec<Item> {
                         bought.hosts(),
                     )
                 }));
+            }
+            Fix::AddGpus { gpus, spares_others } => {
+                let hosts = plan.hosts.iter().filter(|host| {
+                    host.state == HostState::InService
+                        && (host.gpu_parts > Some(0) || !spares_others)
+                });
+                let name = format!("{} for one host", Dimension::GpuParts.show((*gpus).into()));
+                items.push(item(
+                    ItemKind::Gpu,
+                    name,
+                    hosts.map(|host| u64::from(host.count)).sum(),
+                ));
             }
             Fix::AddDiskSpace(added) => items.push(shared_space(*added)),
             Fix::Enlarge { month: None, pools } => {

@@ -20,6 +20,8 @@ pub enum ItemKind {
     Host,
     /// This much memory for one present host.
     Memory(Memory),
+    /// GPUs for one present host.
+    Gpu,
     /// A drive, or disk space.
     Storage,
     /// A witness, a quorum device or a tie-breaker.

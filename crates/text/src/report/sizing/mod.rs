@@ -122,7 +122,7 @@ pub fn table(sizing: &Sizing) -> Table {
                     clusters => format!("{} in {clusters} clusters", count(design.hosts())),
                 },
                 optional(design.bare_minimum),
-                design.limit_label().to_owned(),
+                design.limit.resource.label().to_owned(),
                 status_label(design),
                 count(design.licensed_cores),
                 // The cost excludes external storage.
@@ -194,13 +194,16 @@ pub fn explanation(option: &SizingOption) -> Vec<String> {
         Err(problem) => return vec![format!("{} {}", problem.cause, problem.action)],
     };
     let summary = design.verdict();
-    let mut sentences =
-        vec![format!("{} with the VMs spread evenly. {}", summary.label, summary.headline)];
+    let condition = if design.has_large_vm_rule() {
+        "a rule for the largest VMs"
+    } else {
+        "the VMs spread evenly"
+    };
+    let mut sentences = vec![format!("{} with {condition}. {}", summary.label, summary.headline)];
     if design.is_undecided {
         sentences.extend(summary.concerns().map(|check| check.reason()));
     }
     sentences.push(one_fewer(design));
-    sentences.extend(large_vm_advice(design));
     sentences.push(utilization(design));
     sentences.extend(cluster_sizes(design));
     sentences.extend(storage(design));
@@ -220,7 +223,6 @@ pub fn reasons(design: &Design) -> Vec<(&'static str, String)> {
         lines.extend([result, design.limit.reason.clone()].map(|text| ("Why not fewer", text)));
     }
     lines.extend(bare_minimum(design).into_iter().flatten().map(|text| ("Margin", text)));
-    lines.extend(large_vm_advice(design).map(|text| ("Large VMs", text)));
     let rebuild = design.storage.cannot_rebuild.then(|| CANNOT_REBUILD.to_owned());
     let setup = cluster_sizes(design).into_iter().chain(rebuild);
     lines.extend(setup.map(|text| (SET_UP, text)));
@@ -245,22 +247,6 @@ fn requirements(design: &Design) -> impl Iterator<Item = String> {
         (design.needs_witness && rooms.is_none()).then_some("a witness outside the hosts");
     let needs = scheduler.into_iter().chain(witness);
     needs.map(|need| format!("The new cluster needs {need}.")).chain(rooms)
-}
-
-/// Advice for a design in which the largest VMs need at least two more hosts than any other
-/// constraint does.
-fn large_vm_advice(design: &Design) -> Option<String> {
-    let (largest, others): (Vec<_>, Vec<_>) =
-        design.needs.iter().partition(|need| need.constraint == Constraint::LargestVm);
-    let hosts_by_totals = others.iter().map(|need| need.hosts).max()?;
-    (largest.first()?.hosts > hosts_by_totals + 1).then(|| {
-        format!(
-            "The largest VMs raise the count, because each must find enough free memory on one \
-             host. By their totals, all VMs would fit on {} hosts. Compare a larger host, or exclude \
-             the largest VMs and size them separately.",
-            count(hosts_by_totals)
-        )
-    })
 }
 
 /// States the memory use, CPU load and vCPU-to-core ratio, each rounded up.
@@ -367,7 +353,6 @@ fn purpose(design: &Design) -> Option<String> {
         Constraint::CpuLoad => {
             format!("to keep the CPU load within {}{reserve}", policy.cpu_target?)
         }
-        Constraint::LargestVm => "to restart the largest VM wherever the others run".to_owned(),
         Constraint::DiskSpace => "to rebuild the data of a failed host".to_owned(),
         Constraint::MinHosts => "to reach the minimum cluster size".to_owned(),
         _ => return None,
@@ -420,9 +405,6 @@ fn margin_sources(design: &Design) -> Option<String> {
                 format!("the CPU target of {}{reserved}", policy.cpu_target?)
             }
             Constraint::CpuReservations => "the reserved cores".to_owned(),
-            Constraint::LargestVm => {
-                "the capacity to restart the largest VM in any placement".to_owned()
-            }
             Constraint::Rules => "keeping soft rules after a failure".to_owned(),
             Constraint::DiskSpace => "the space to rebuild lost copies".to_owned(),
             Constraint::MinHosts => "the minimum cluster size".to_owned(),

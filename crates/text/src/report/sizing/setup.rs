@@ -2,6 +2,7 @@
 
 use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::CheckState;
+use headroom_assess::assess::checks::support::needed_fencing;
 use headroom_model::base::words::counted;
 use headroom_model::edit::rooms::survives_one_room;
 use headroom_model::model::{CheckKind, Plan, Protection, StorageKind, Witness};
@@ -37,7 +38,8 @@ pub(super) fn prerequisites(plan: &Plan, assessment: &Assessment) -> Vec<String>
     });
     let tie_breaker = (plan.storage.tie_breaker == Some(true)).then_some("a Ceph tie-breaker");
     let is_mirrored = survives_one_room(plan) && !plan.storage_kind().is_on_hosts();
-    let parts = [witness, tie_breaker, is_mirrored.then_some("mirrored storage")];
+    let parts =
+        [witness, tie_breaker, is_mirrored.then_some("mirrored storage"), needed_fencing(plan)];
     parts.into_iter().flatten().map(str::to_owned).chain(monitors(plan, assessment)).collect()
 }
 
@@ -64,10 +66,7 @@ pub(super) fn rooms(plan: &Plan, assessment: &Assessment) -> Option<String> {
     let data = match plan.storage.protection.filter(|_| plan.storage_kind().is_on_hosts()) {
         Some(Protection::FourCopies) => "Keep two copies of the data in each room.",
         Some(_) => "Keep one copy of the data in each room.",
-        None => {
-            "The storage must survive the loss of either room, such as two mirrored arrays with \
-             their own witness."
-        }
+        None => "Mirror the storage between the rooms, with its tie-breaker in a third location.",
     };
     let witness = witness(plan, assessment).map(|_| match plan.policy.witness {
         Some(Witness::QuorumDevice) => "Run a quorum device (QDevice) in a third location.",
@@ -78,6 +77,10 @@ pub(super) fn rooms(plan: &Plan, assessment: &Assessment) -> Option<String> {
     );
     let is_small =
         witness.or(tie_breaker).map(|_| "A small machine without VMs or data is enough there.");
-    let sentences = [Some(hosts.as_str()), Some(data), witness, tie_breaker, is_small];
+    let fencing = needed_fencing(plan).map(|fencing| {
+        format!("Use {fencing}, because a room fails together with its management controllers.")
+    });
+    let sentences =
+        [Some(hosts.as_str()), Some(data), witness, tie_breaker, is_small, fencing.as_deref()];
     Some(Vec::from_iter(sentences.into_iter().flatten()).join(" "))
 }

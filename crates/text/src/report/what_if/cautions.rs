@@ -1,7 +1,10 @@
 //! What the answer to a what-if assumes, and any CPU shortage that does not decide it.
 
+use crate::report::headroom::demand_phrases;
 use headroom_analysis::what_if::WhatIf;
 use headroom_assess::assess::checks::{CheckState, SummaryStatus};
+use headroom_assess::assess::freedom::PlacementFreedom;
+use headroom_model::base::words::list;
 use headroom_model::model::CheckKind;
 use headroom_model::units::excerpt;
 use headroom_solver::cluster::Dimension;
@@ -21,6 +24,9 @@ pub(super) fn sentences(result: &WhatIf) -> Vec<String> {
         lower_peak(result),
         below_memory_in_use(result),
         new_gpus(result),
+        new_demands(result),
+        new_host_gpus(result),
+        only_this_placement(result),
     ];
     sentences.into_iter().flatten().collect()
 }
@@ -76,5 +82,33 @@ fn new_gpus(result: &WhatIf) -> Option<String> {
             "Like the present VMs, each new one is assumed to need {}.",
             Dimension::GpuParts.show(gpus.into())
         ),
+    })
+}
+
+/// Names the reservations and labels that new VMs have copied.
+fn new_demands(result: &WhatIf) -> Option<String> {
+    let phrases = Vec::from_iter(result.request().new_vm_demands.iter().flat_map(demand_phrases));
+    let phrases = Some(list(phrases, 5)).filter(|phrases| !phrases.is_empty())?;
+    Some(format!("Like the present VMs, new ones are assumed to have {phrases}."))
+}
+
+/// States whether new hosts count with GPUs, in a cluster whose VMs need some.
+fn new_host_gpus(result: &WhatIf) -> Option<String> {
+    Some(match result.request().new_host_gpus.filter(|_| result.plan.needs_gpus())? {
+        0 => "The new hosts are assumed to have no GPU.".to_owned(),
+        gpus => format!(
+            "Like the present hosts, each new one is assumed to have {}.",
+            Dimension::GpuParts.show(gpus.into())
+        ),
+    })
+}
+
+/// The condition of a resize that is safe only where the VMs then run.
+fn only_this_placement(result: &WhatIf) -> Option<String> {
+    let applies = !result.request().resizes.is_empty()
+        && result.is_placement_known()
+        && result.after.placement_freedom(&result.plan)? != PlacementFreedom::Any;
+    applies.then(|| {
+        "The result holds only for this placement, so check each later move first.".to_owned()
     })
 }

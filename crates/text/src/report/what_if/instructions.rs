@@ -4,13 +4,16 @@ use std::collections::BTreeMap;
 
 use headroom_analysis::advice::fixes::Fix;
 use headroom_analysis::advice::moves::{Move, MoveMethod};
+use headroom_analysis::what_if::Change;
 use headroom_analysis::what_if::prerequisites::Prerequisite;
 use headroom_analysis::what_if::step_times::timed_moves;
 use headroom_analysis::what_if::{NewVmHosts, Steps, WhatIf};
 use headroom_assess::assess::{Assessment, Basis};
 use headroom_assess::migration::schedule::ShutdownReason;
+use headroom_model::base::words::counted;
 use headroom_model::base::words::{capitalized, list, vms};
 use headroom_model::model::VmGroup;
+use headroom_model::units::{Memory, excerpt};
 use headroom_solver::cluster::{HostIndex, VmIndex};
 use serde::{Deserialize, Serialize};
 
@@ -123,14 +126,31 @@ fn capacity_steps(result: &WhatIf) -> Vec<Instruction> {
             "Check that VMs can migrate there before you continue.",
         ));
     }
-    if result.request().resizes_or_removes {
-        steps.push(Instruction::new(
-            "Before any move, make the changes that enlarge hosts, or remove or shrink VMs"
-                .to_owned(),
-            "Enlarge VMs and shrink hosts only after the moves.",
-        ));
-    }
+    steps.extend(resize_steps(result, true));
     steps
+}
+
+/// The resizes that precede the moves, or else those that follow them.
+fn resize_steps(result: &WhatIf, are_early: bool) -> impl Iterator<Item = Instruction> {
+    let resizes = result.request().resizes.iter();
+    resizes.filter(move |(_, is_early)| *is_early == are_early).filter_map(move |(change, _)| {
+        let memory = |mib: &u32| Memory::from_mib((*mib).into());
+        let action = match change {
+            Change::RemoveVm { vm } => format!("remove {}", excerpt(vm)),
+            Change::ResizeVm { vm, memory_mib, vcpus } => {
+                let vcpus = counted((*vcpus).into(), "vCPU", "vCPUs");
+                format!("resize {} to {} and {vcpus}", excerpt(vm), memory(memory_mib))
+            }
+            Change::ResizeHost { host, memory_mib, cores } => {
+                let (host, cores) =
+                    (result.original().host_label(host), counted((*cores).into(), "core", "cores"));
+                format!("resize {} to {} and {cores}", excerpt(host), memory(memory_mib))
+            }
+            _ => return None,
+        };
+        let when = if are_early { "Before any move" } else { "After the moves" };
+        Some(Instruction::new(format!("{when}, {action}"), ""))
+    })
 }
 
 /// The step of a prerequisite that comes before the moves, if it has one.
@@ -214,6 +234,9 @@ pub fn after_moves(result: &WhatIf) -> Vec<Instruction> {
             })),
             _ => {}
         }
+    }
+    if result.is_possible() && result.steps.is_some() {
+        instructions.extend(resize_steps(result, false));
     }
     instructions.extend(result.request().left_out.iter().map(|vm| {
         Instruction::new(

@@ -183,13 +183,17 @@ fn answer_lines<'a>(
     lines.extend(
         brief.domains.iter().map(|(label, text)| (Finding, label.as_str(), Some(text.clone()))),
     );
+    // What is set up and converted is the cluster after the purchase.
+    let purchase = overview.choices().into_iter().next().filter(|fix| fix.buys_hardware());
+    let bought = purchase.map(|fix| fit.after_fix(fix));
+    let built = bought.as_ref().unwrap_or(fit);
     lines.extend([
         (Placement, "Placement", sentences::placement(fit, overview, brief).filter(|_| recovers)),
         (Finding, "Margin", sentences::margin(overview).filter(|_| recovers)),
-        (Step, SET_UP, sentences::setup(fit, overview)),
+        (Step, SET_UP, sentences::setup(built, overview, purchase)),
         (Step, "Disk space", space::line(fit, passing)),
         (Finding, "Migration", sentences::mixed_vendors(overview.plan())),
-        (Step, CONVERSION, sentences::conversion(fit)),
+        (Step, CONVERSION, sentences::conversion(built)),
     ]);
     lines
 }

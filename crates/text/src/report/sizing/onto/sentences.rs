@@ -1,5 +1,6 @@
 //! The sentences that an answer for given hosts adds to the overview.
 
+use headroom_analysis::advice::fixes::Action;
 use headroom_analysis::advice::fixes::Fix;
 use headroom_analysis::analysis::overview::{Needs, Overview, SmallestPurchase};
 use headroom_analysis::sizing::{Conversion, Fit, storage_name};
@@ -137,8 +138,9 @@ pub(super) fn margin(overview: Overview) -> Option<String> {
 }
 
 /// The scheduler, the witness and the storage of a new installation.
-pub(super) fn setup(fit: &Fit, overview: Overview) -> Option<String> {
-    let plan = overview.plan();
+pub(super) fn setup(fit: &Fit, overview: Overview, fix: Option<&Action>) -> Option<String> {
+    let (plan, assessment) =
+        (fit.plan(), fix.map_or(overview.assessment(), |fix| &fix.then.assessment));
     if fit.keeps_running() || plan.host_count() < 2 {
         return None;
     }
@@ -153,12 +155,8 @@ pub(super) fn setup(fit: &Fit, overview: Overview) -> Option<String> {
         (None, Some(disks)) => format!("shared storage for {disks} of virtual disks"),
         (None, None) => "shared storage".to_owned(),
     };
-    let may_grow = overview.smallest_purchase().and_then(SmallestPurchase::hosts).is_some();
-    let condition =
-        if may_grow { format!(" for {} hosts", plan.host_count()) } else { String::new() };
-    let (assessment, rooms) = (overview.assessment(), setup::rooms(plan, overview.assessment()));
-    let witness = setup::witness(plan, assessment).filter(|_| rooms.is_none());
-    let witness = witness.map(|witness| format!("{witness}{condition}"));
+    let rooms = setup::rooms(plan, assessment);
+    let witness = setup::witness(plan, assessment).filter(|_| rooms.is_none()).map(str::to_owned);
     let parts = [Some(storage), witness, setup::monitors(plan, assessment), scheduler];
     let rooms = rooms.map_or(String::new(), |sentences| format!(" {sentences}"));
     let lacks_size = fit.buys_storage() && !kind.is_on_hosts() && fit.disk_space().is_none();
@@ -191,6 +189,11 @@ fn conversion_result(conversion: Conversion) -> String {
             if is_on_present_platform { " on the present platform" } else { "" },
             memory_rounded_up(missing.kib() as i64)
         ),
+        Conversion::OnNewHosts => {
+            "Install the new hosts first, and move VMs to them. You can then reinstall the \
+             present hosts one at a time."
+                .to_owned()
+        }
         _ if conversion.keeps_spares() => {
             "There is enough memory to convert one host at a time, and to survive a host failure \
              meanwhile. The old or the new cluster needs a witness while it has only two hosts."
