@@ -6,7 +6,7 @@ use headroom_analysis::sizing::{Design, HostModel, Request, default_effort, size
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::base::random::Xorshift;
 use headroom_model::model::{HostGroup, Plan, PlatformId, Scheduler, VmGroup};
-use headroom_model::units::{CpuRatio, Memory, Percent};
+use headroom_model::units::{CpuRatio, Megahertz, Memory, Percent};
 use test_support::oracle::is_full;
 
 const PLATFORMS: [PlatformId; 5] = [
@@ -118,4 +118,25 @@ fn growth_rounds_the_vms_with_gpus_up() {
     });
     // 7 × 1.44 is 10.08 VMs. Each host runs two of those 11, and one more host may fail.
     assert_eq!((design.vms, design.hosts()), (11, 7));
+}
+
+#[test]
+fn growth_by_parts_of_vms_raises_the_reservations_at_its_rate() {
+    let mut plan = Plan::empty("Today", PlatformId::Vsphere8);
+    plan.hosts.push(HostGroup::new("host", Memory::from_gib(512), 32));
+    for (name, gib, mhz) in [("web1", 10, 1_000), ("sql1", 30, 4_000)] {
+        plan.vms.push(VmGroup {
+            count: 2,
+            cpu_reservation: Megahertz::new(mhz),
+            memory_reservation: Memory::from_gib(gib / 2),
+            ..VmGroup::new(name, Memory::from_gib(gib), 2)
+        });
+    }
+    let design = design(&plan, |request| (request.growth, request.years) = (Percent::new(25), 1));
+    let sum = |each: fn(&VmGroup) -> u64| {
+        design.clusters[0].vms.iter().map(|vm| u64::from(vm.count) * each(vm)).sum::<u64>()
+    };
+    // Today's VMs reserve 10 GHz and 40 GiB.
+    assert_eq!(sum(|vm| vm.cpu_reservation.mhz()), 12_500);
+    assert_eq!(sum(|vm| vm.memory_reservation.kib()), Memory::from_gib(50).kib());
 }
