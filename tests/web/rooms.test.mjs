@@ -7,6 +7,7 @@ import { columns } from './sizing.mjs';
 test('typed rooms and GPUs are drawn and counted, and survive a reload', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
   assert.equal(await page.locator('#size-1-gpus').count(), 0);
+  await page.locator('#quick-platform').selectOption('hyper-v-2025');
   await page.locator('#host-size-1-count').fill('6');
   await page.getByLabel('Must survive the failure of').selectOption('room');
   await page.getByRole('button', { name: 'Add GPUs' }).click();
