@@ -348,3 +348,18 @@ fn every_route_gives_the_answers_of_the_plan_written_by_hand() {
     assert!(faults.is_empty(), "{}", faults.join("\n"));
     assert!(recovering > seeds / 3, "{recovering}");
 }
+
+#[test]
+fn confirmed_support_holds_only_for_its_platform() {
+    let case =
+        Case { platform: PlatformId::KvmPacemaker, demand: Gpus, host_gpus: 6, ..Case::new(0) };
+    let mut plan = case.plan();
+    plan.policy.support_confirmed = Some(true);
+    plan.set_platform(PlatformId::KvmPacemaker);
+    assert!(answers(&plan).0.recovers());
+    plan.set_platform(PlatformId::KubeVirt);
+    assert_eq!(
+        (plan.policy.support_confirmed, answers(&plan).0),
+        (None, SummaryStatus::Unconfirmed)
+    );
+}

@@ -118,7 +118,9 @@ impl SizingAnswer {
         let overview = fixed_analysis.as_ref().unwrap_or(&analysis).overview()?;
         if let Some(fix) = &fix {
             answer.overview = OptionFigures::new(columns, fit, overview);
-            answer.lines.push((INCLUDED_FIX.to_owned(), format!("{}.", fix.title)));
+            answer
+                .lines
+                .push((INCLUDED_FIX.to_owned(), format!("{}. {}", fix.title, fix.outcome())));
         }
         let plans = [fit.plan()].into_iter().chain(&columns.further_clusters);
         answer.clusters = plans.map(named_by_platform).collect();

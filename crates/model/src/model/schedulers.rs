@@ -47,8 +47,9 @@ impl Plan {
         schedulers_of(self.platform)
     }
 
-    /// Names the platform. A scheduler that it lacks is reset to the default, and all other settings stay.
+    /// Names the platform. This resets a scheduler that it lacks, and support that was confirmed for another one.
     pub fn set_platform(&mut self, platform: PlatformId) {
+        self.policy.support_confirmed.take_if(|_| platform != self.platform);
         self.platform = platform;
         self.platform_version = self.effective_version();
         self.import_notes.retain(|note| !note.is_platform_guess());

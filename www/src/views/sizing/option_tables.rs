@@ -144,8 +144,9 @@ fn summary_sentence(option: &Column) -> Option<String> {
         None => {
             let (status, reason) = (&answer.overview.label, &answer.overview.reason);
             let fix = answer.parts.first().and_then(|part| part.fix.as_ref());
-            let fix = fix
-                .map_or(String::new(), |fix| format!(" That includes this change: {}.", fix.title));
+            let fix = fix.map_or(String::new(), |fix| {
+                format!(" That includes this change: {}. {}", fix.title, fix.outcome())
+            });
             format!("{name}: {} ({title}). {status}: {reason}{fix}", answer.subject)
         }
     })
