@@ -6,7 +6,7 @@ use headroom_import::Cluster;
 /// The clusters whose doubtful updates the user accepts.
 #[derive(clap::Args, Clone, Default)]
 pub struct Confirmation {
-    /// Accept an inventory that may be outdated or incomplete, for all clusters or for the named one
+    /// Accept an inventory that may be outdated or incomplete, and confirm planned hosts, for all clusters or for the named one
     #[arg(long, value_name = "CLUSTER", num_args = 0..=1, require_equals = true, default_missing_value = ALL, value_parser = NonEmptyStringValueParser::new())]
     confirm_update: Vec<String>,
 }

@@ -1,5 +1,6 @@
 //! Reads the files, links and standard input that arguments name.
 
+use std::ffi::OsStr;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
@@ -28,20 +29,28 @@ pub fn read(files: &[PathBuf]) -> Result<Vec<File>, Refusal> {
     names.into_iter().zip(files).map(read).collect()
 }
 
-/// The display name of each file. Links have no name, so they are numbered.
+/// The display name of each file. Links have no name, so they are numbered. Files with the same name
+/// get as many of their folders as tell them apart.
 pub fn names<'f>(files: impl IntoIterator<Item = &'f PathBuf>) -> Vec<String> {
-    let mut links = 0;
-    let name = |file: &PathBuf| match as_link(file) {
-        Some(_) => {
-            links += 1;
-            format!("link {links}")
-        }
-        None => {
-            let name = file.file_name().unwrap_or_default();
-            name.to_string_lossy().into_owned()
-        }
+    let files = Vec::from_iter(files);
+    let ending = |file: &Path, parts: usize| {
+        let mut names = Vec::from_iter(file.iter().rev().take(parts).map(OsStr::to_string_lossy));
+        names.reverse();
+        names.join("/")
     };
-    files.into_iter().map(name).collect()
+    let mut links = 0;
+    let name = |file: &&PathBuf| {
+        if as_link(file).is_some() {
+            links += 1;
+            return format!("link {links}");
+        }
+        let shared_parts = |other: &&PathBuf| {
+            file.iter().rev().zip(other.iter().rev()).take_while(|(a, b)| a == b).count()
+        };
+        let others = files.iter().filter(|other| *other != file);
+        ending(file, 1 + others.map(shared_parts).max().unwrap_or(0))
+    };
+    files.iter().map(name).collect()
 }
 
 /// The content of one file or link, or of standard input.

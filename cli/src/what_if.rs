@@ -2,21 +2,23 @@
 
 use std::path::PathBuf;
 
+use clap::ArgGroup;
 use clap::builder::Resettable;
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::what_if::{Change, WhatIf};
+use headroom_model::base::words::list;
 use headroom_model::edit::record_entries;
 use headroom_model::edit::typed::Size;
 use headroom_model::edit::typed::parse::cpu_count;
 use headroom_output::export::what_if_script_file;
 use headroom_output::text::Outline;
 use headroom_text::report;
-use headroom_text::report::what_if::{migration_limit, overload};
+use headroom_text::report::what_if::{further_steps, migration_limit, overload};
 
 use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
 use crate::assess::clusters;
 use crate::assess::history::{History, without_doubt};
-use crate::assess::requirement::{Requirement, RequirementOptions};
+use crate::assess::requirement::{Requirement, RequirementOptions, accept_parser};
 use crate::assess::typed::{self, TypedOptions};
 use crate::format::TextOrJson;
 use crate::link::LinkOption;
@@ -41,6 +43,12 @@ Examples:
 #[command(after_help = AFTER_HELP)]
 // Alone, `--strict` requires the plan's own target.
 #[command(mut_arg("strict", |strict| strict.requires(Resettable::Reset)))]
+#[command(group(ArgGroup::new("gate").args(["require", "strict"]).multiple(true)))]
+#[command(mut_arg("accept", |accept| accept
+    .requires(Resettable::Reset)
+    .requires("gate")
+    .value_parser(accept_parser(true))
+    .help("With --require, pass although this check is unconfirmed, or with “steps” on a “Yes, if”; repeat it for several")))]
 pub struct Arguments {
     /// Plan files, links or inventories; “-” reads standard input
     #[arg(required_unless_present_any = ["hosts", "vms"], value_name = "FILE")]
@@ -90,7 +98,7 @@ pub struct Arguments {
     details: bool,
     #[command(flatten)]
     link: LinkOption,
-    /// Exit with status 1 unless the changes are possible and the cluster is then Safe or Tight for K failures, also while drained hosts reboot
+    /// Exit with status 1 unless the changes need no further step and the cluster is then Safe or Tight for K failures, also while drained hosts reboot
     #[arg(long, value_name = "K")]
     require: Option<u32>,
     #[command(flatten)]
@@ -171,6 +179,7 @@ impl Arguments {
 /// Checks the changes.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     arguments.format.check_link(arguments.link.requested().is_some())?;
+    save::versions::remember_if_piped(&arguments.files, arguments.save.as_deref());
     let changes = arguments.all_changes()?;
     if let (Some(plan), Some(script)) = (&arguments.save, &arguments.script)
         && save::is_same_file(plan, script)
@@ -181,7 +190,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let overrides =
         &Overrides { memory_basis: arguments.memory.basis(), ..arguments.overrides.clone() };
     let query = clusters::Query {
-        accepted: &arguments.requirement.accept,
+        accepted: &arguments.requirement.accepted_checks(),
         is_strict: arguments.requirement.strict,
         names: arguments.cluster.as_slice(),
         required: arguments.require,
@@ -196,30 +205,13 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let result = result.map_err(|problem| [messages.clone(), refusal(problem)].concat())?;
     messages.extend(crate::answer::messages(&result.warnings()));
     messages.extend(arguments.link.requested().and_then(|sharing| sharing.note([&result.plan])));
-    let mut unmet = None;
-    if let Some(failures) =
-        arguments.require.or(arguments.requirement.strict.then_some(result.after.cluster.failures))
-    {
-        if let Some(overload) = overload(&result) {
-            unmet = Some(Message::requirement(false, format!("not met. {overload}")));
-        } else if result.is_possible() {
-            let accepted = &arguments.requirement.accept;
-            let after = Requirement::new(&result.plan, &result.after, failures, accepted);
-            let reboot = result.rebooting().map(|(plan, assessment)| {
-                Requirement::new(plan, assessment, failures, accepted).during_reboot()
-            });
-            let states = [Some(after), reboot];
-            unmet = states.iter().flatten().find_map(Requirement::unmet);
-            if unmet.is_none() {
-                messages.extend(states.iter().flatten().find_map(Requirement::caveat));
-            }
-        } else {
-            unmet =
-                Some(Message::requirement(false, "not met. No way to make the changes was found."));
-        }
+    let target = arguments.requirement.strict.then_some(result.after.cluster.failures);
+    let mut status = 0;
+    if let Some(failures) = arguments.require.or(target) {
+        let outcome = judge(&result, failures, &arguments.requirement);
+        status = u8::from(outcome.is_err());
+        messages.extend(outcome.unwrap_or_else(|unmet| vec![unmet]));
     }
-    let status = u8::from(unmet.is_some());
-    messages.extend(unmet);
     let output = if arguments.format.is_json() {
         Output::Json(headroom_output::what_if::to_json(&result))
     } else {
@@ -239,6 +231,45 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         Err(error) => answer.refuse_file(error),
     }
     Ok(answer)
+}
+
+/// Evaluates `--require`. Returns the caveats of a requirement that is met, or why it is not.
+fn judge(
+    result: &WhatIf,
+    failures: u32,
+    options: &RequirementOptions,
+) -> Result<Vec<Message>, Message> {
+    if let Some(overload) = overload(result) {
+        return Err(Message::requirement(false, format!("not met. {overload}")));
+    }
+    if !result.is_possible() {
+        return Err(Message::requirement(false, "not met. No way to make the changes was found."));
+    }
+    let accepted = &options.accepted_checks();
+    let (plan, after) = match result.remedy() {
+        Some(fix) => (&fix.then.plan, &fix.then.assessment),
+        None => (&result.plan, &result.after),
+    };
+    let reboot = result.rebooting().map(|(plan, assessment)| {
+        Requirement::new(plan, assessment, failures, accepted).during_reboot()
+    });
+    let states = [Some(Requirement::new(plan, after, failures, accepted)), reboot];
+    if let Some(unmet) = states.iter().flatten().find_map(Requirement::unmet) {
+        return Err(unmet);
+    }
+    let mut caveats = Vec::from_iter(states.iter().flatten().find_map(Requirement::caveat));
+    let steps = list(further_steps(result), usize::MAX);
+    if !steps.is_empty() {
+        if !options.accepts_steps() {
+            let text = format!(
+                "not met for k = {failures}, unless you {steps}. To pass anyway, add --accept steps."
+            );
+            return Err(Message::requirement(false, text));
+        }
+        let text = format!("met for k = {failures}, but only if you {steps}.");
+        caveats.push(Message::requirement(true, text));
+    }
+    Ok(caveats)
 }
 
 /// The files of `--save` and `--script`.

@@ -152,7 +152,7 @@
     }
     if (Test-Cmdlet Get-ClusterSharedVolume) {
         $inventory.sharedVolumes = @(foreach ($volume in (Get-ClusterSharedVolume).SharedVolumeInfo) {
-            @{ free = $volume.Partition.FreeSpace }
+            @{ name = $volume.FriendlyVolumeName; fault = "$($volume.FaultState)"; free = $volume.Partition.FreeSpace }
         })
     }
     if (Test-Cmdlet Get-ClusterAffinityRule) {
@@ -163,7 +163,7 @@
     }
 
     $json = ConvertTo-Json $inventory -Depth 6 -Compress
-    $bytes = [Text.Encoding]::UTF8.GetBytes("#headroom-inventory 1 hyper-v`n#section revision`n2`n#section date`n$([DateTime]::UtcNow.ToString('s'))Z`n#section inventory`n$json`n#end`n")
+    $bytes = [Text.Encoding]::UTF8.GetBytes("#headroom-inventory 1 hyper-v`n#section revision`n3`n#section date`n$([DateTime]::UtcNow.ToString('s'))Z`n#section inventory`n$json`n#end`n")
     $packed = New-Object IO.MemoryStream
     $gzip = New-Object IO.Compression.GZipStream($packed, [IO.Compression.CompressionMode]::Compress)
     $gzip.Write($bytes, 0, $bytes.Length)

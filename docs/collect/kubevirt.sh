@@ -13,11 +13,13 @@ kinds=vm,vmi,node,virtualmachineinstancetypes,virtualmachineclusterinstancetypes
 objects=$(kubectl get "$kinds" --all-namespaces --output json)
 
 # These settings can turn fencing off. The first exists only with the operator for node health checks, and the second only on Harvester.
-health_checks=$(kubectl get nodehealthchecks.remediation.medik8s.io --output 'jsonpath={.items[*].status.phase}' 2>/dev/null) || health_checks=unknown
+health_checks=$(kubectl get nodehealthchecks.remediation.medik8s.io --output json 2>/dev/null) || health_checks=''
+health_checks=$(printf '%s' "$health_checks" | jq --compact-output --slurp '
+    [.[].items[]? | select(.status.phase == "Enabled" or .status.phase == "Remediating") | .spec | {selector, minHealthy, maxUnhealthy}]' 2>/dev/null) || health_checks='[]'
 reset_policy=$(kubectl get settings.harvesterhci.io vm-force-reset-policy --output 'jsonpath={.value}' 2>/dev/null) || reset_policy=''
 
 # Only the fields that are named here leave this script.
-inventory=$(printf '%s' "$objects" | jq --compact-output --arg checks "$(printf '%.999s' "$health_checks")" --arg policy "$(printf '%.999s' "$reset_policy")" '
+inventory=$(printf '%s' "$objects" | jq --compact-output --argjson checks "$health_checks" --arg policy "$(printf '%.999s' "$reset_policy")" '
     def quantity:
         (. // 0) | tostring | capture("^[+]?(?<number>[0-9.]+([eE][-+]?[0-9]+)?)(?<unit>.*)$")
         | (.number | tonumber) * {"": 1, n: 1e-9, u: 1e-6, m: 1e-3, k: 1e3, M: 1e6, G: 1e9, T: 1e12, P: 1e15, E: 1e18,
@@ -55,16 +57,28 @@ inventory=$(printf '%s' "$objects" | jq --compact-output --arg checks "$(printf 
             devices: (.devices | {gpus: [.gpus[]? | {name, deviceName}], hostDevices: [.hostDevices[]? | {name, deviceName}]})
         })
     };
+    def matches($selector):
+        (.metadata.labels // {}) as $own
+        | all($selector.matchLabels // {} | to_entries[]; $own[.key] == .value) and all($selector.matchExpressions[]?;
+            $own[.key] as $value | any(.values[]?; . == $value) as $listed
+            | {In: $listed, NotIn: ($listed | not), Exists: ($value != null), DoesNotExist: ($value == null)}[.operator]);
+    def scaled($total): if type == "string" then rtrimstr("%") | tonumber * $total / 100 | ceil else . end;
+    # How many more of its nodes can fail while a health check still fences them.
+    def spare($nodes):
+        .selector as $selector | [$nodes[] | select(matches($selector))] as $watched | ($watched | length) as $total
+        | ([$watched[] | select(any(.status.conditions[]?; .type == "Ready" and .status == "True"))] | length)
+            - if .maxUnhealthy then $total - (.maxUnhealthy | scaled($total)) else .minHealthy // "51%" | scaled($total) end
+        | [., 0] | max;
     def pruned:
         if type == "object" then map_values(pruned) | with_entries(select(.value | . != null and . != {} and . != []))
         else . end;
 
     [.items[] | select(.kind != "Pod")] as $items
     | [.items[] | select(.kind == "Pod" and .spec.nodeName and .status.phase != "Succeeded" and .status.phase != "Failed")]
-    | (map(select(.status.phase != "Pending") | .metadata) as $running
-        | any($running[]; .namespace == "harvester-system") and ($policy | test("\"enable\"\\s*:\\s*false") | not)
-            or any($running[]; .name // "" | startswith("node-healthcheck-"))
-                and ($checks | test("^(\\s|Disabled|Paused|RemediationTemplateNotFound)*$") | not)) as $fencing
+    | map(select(.status.phase != "Pending") | .metadata) as $running
+    | (any($running[]; .namespace == "harvester-system") and ($policy | test("\"enable\"\\s*:\\s*false") | not)) as $resets
+    | [$checks[] | select(any($running[]; .name // "" | startswith("node-healthcheck-")))
+        | {selector, spare: spare([$items[] | select(.kind == "Node")])}] as $active
     | map(if instance then {
         kind,
         metadata: ((.metadata | {namespace, labels}) + {ownerReferences: [{kind: "VirtualMachineInstance", name: instance}]}),
@@ -85,7 +99,9 @@ inventory=$(printf '%s' "$objects" | jq --compact-output --arg checks "$(printf 
     } * if .kind == "Node" then {
         spec: (.spec | {unschedulable, taints: [.taints[]? | {key, value, effect}]}),
         status: (.status | {capacity, allocatable, conditions: (.conditions | conditions)}),
-        $fencing,
+        fences: (if $resets then "any"
+            elif .metadata.labels["remediation.medik8s.io/exclude-from-remediation"] == "true" then "none"
+            else . as $node | [$active[] | .selector as $selector | select($node | matches($selector)) | .spare] | max // "none" | tostring end),
         collectedAt: (now | todate),
         otherPods: ($others[.metadata.name] // [] | length),
         otherPodRequests: ($others[.metadata.name] // [] | requests)

@@ -90,6 +90,10 @@ needs() {
             if (!/-cloudinit/ && sub(/:.*/, "", volume[1])) print id, (/media=cdrom/ ? "snapshot-image" : "snapshot-disk"), volume[1]
         }
         part == "snapshot" || part == "special" { next }
+        part == "current" && $1 == "cpu:" {
+            count = split($2, options, ",")
+            for (option = 1; option <= count; option++) if (sub(/^cputype=/, "", options[option]) || options[option] !~ /=/) print id, "cpu", options[option]
+        }
         part == "pending" && $1 == "memory:" { print id, "pending-memory", $2 }
         /^net[0-9]+: / && match($0, /bridge=[^,]*/) { print id, "bridge", substr($0, RSTART + 7, RLENGTH - 7) }
         /^(hookscript|cicustom): / {
@@ -137,16 +141,47 @@ offline_guests() {
     done
 }
 
-# Prints each host of Ceph's OSD tree with its number of OSDs.
+# Prints each host of Ceph's OSD tree with its number of OSDs. Of those, "down" should still have data, and "out" no longer.
 osds() {
     json=$(pvesh get /nodes/localhost/ceph/osd --output-format json) || return
     printf '%s' "$json" | perl -MJSON::PP -e '
         @nodes = decode_json(join "", <STDIN>)->{root};
         while ($node = shift @nodes) {
             push @nodes, @{$node->{children}};
-            $osds{$node->{host}}{$node->{id}} = 1 if $node->{type} eq "osd";
+            next if $node->{type} ne "osd" || $seen{$node->{id}}++;
+            $host = $hosts{$node->{host}} //= { host => $node->{host} // "", osds => 0, down => 0, out => 0 };
+            $host->{osds}++;
+            $host->{($node->{in} // 1) ? "down" : "out"}++ if ($node->{status} // "up") ne "up";
         }
-        print JSON::PP->new->utf8->canonical->encode([map { +{ host => $_, osds => 0 + keys %{$osds{$_}} } } sort keys %osds])'
+        print JSON::PP->new->utf8->canonical->encode([@hosts{sort keys %hosts}])'
+}
+
+# Prints the states of the placement groups of Ceph, such as "active+clean".
+placement_groups() {
+    json=$(pvesh get /nodes/localhost/ceph/status --output-format json 2>/dev/null) || return 0
+    printf '%s' "$json" | perl -MJSON::PP -e 'print "$_->{state_name}\n" for @{decode_json(join "", <STDIN>)->{pgmap}{pgs_by_state}}'
+}
+
+# Prints the steps of each CRUSH rule, as lines such as "replicated_rule chooseleaf firstn 0 type host".
+crush_rules() {
+    json=$(pvesh get /nodes/localhost/ceph/crush --output-format json 2>/dev/null) || return 0
+    printf '%s' "$json" | perl -MJSON::PP -e 'print JSON::PP->new->utf8->allow_nonref->decode(join "", <STDIN>)' |
+        awk '$1 == "rule" { rule = $2 } $1 == "step" { $1 = rule; print }'
+}
+
+# Prints the processors of each node that responds.
+processors() {
+    for node in "$pve"/nodes/*; do
+        json=$(pvesh get "/nodes/${node##*/}/status" --output-format json 2>/dev/null) || continue
+        printf '%s' "$json" | perl -MJSON::PP -e '
+            $cpu = decode_json(join "", <STDIN>)->{cpuinfo};
+            print JSON::PP->new->utf8->canonical->encode({ node => $ARGV[0], map { $_ => $cpu->{$_} } qw(cores sockets model) }), "\n"' "${node##*/}"
+    done
+}
+
+# Prints the limit of the ZFS cache on this node, and the memory that it is a share of.
+zfs_cache() {
+    awk '$1 == "c_max" || $1 == "memory_all_bytes" { print $1, $3 }' "${HEADROOM_ARCSTATS:-/proc/spl/kstat/zfs/arcstats}" 2>/dev/null || true
 }
 
 scheduler() {
@@ -180,10 +215,10 @@ pci_mappings() {
 }
 
 pve=${HEADROOM_PVE_DIR:-/etc/pve}
-section revision echo 2
+section revision echo 3
 section date date -u +%Y-%m-%dT%H:%M:%SZ
 section resources api /cluster/resources \
-    id type vmid name node status hastate template cpu maxcpu mem maxmem disk maxdisk storage shared plugintype content
+    id type vmid name node status hastate template cpu maxcpu mem memhost maxmem disk maxdisk storage shared plugintype content
 section ha-resources api /cluster/ha/resources sid state group failback
 section ha-status api /cluster/ha/status/current type node status quorate armed-state
 section ha-rules unless "no 'get' handler" api /cluster/ha/rules rule type resources nodes strict affinity disable errors
@@ -196,14 +231,18 @@ section versions versions
 section replication api /cluster/replication id target disable remove_job
 section replication-states replication_states
 section bridges bridges
+section processors processors
+section zfs-cache zfs_cache
 if [ -e "$pve/corosync.conf" ]; then
     section corosync quorum "$pve/corosync.conf"
     section qdevice api /cluster/config/qdevice State
 fi
 if [ -e "$pve/ceph.conf" ]; then
-    section ceph-pools api /nodes/localhost/ceph/pool pool_name type size min_size
-    section ceph-monitors api /nodes/localhost/ceph/mon name
+    section ceph-pools api /nodes/localhost/ceph/pool pool_name type size min_size crush_rule_name
+    section ceph-monitors api /nodes/localhost/ceph/mon name host quorum
     section ceph-osds osds
+    section ceph-groups placement_groups
+    section ceph-rules crush_rules
 fi
 set --
 for file in "$pve"/nodes/*/qemu-server/*.conf "$pve"/nodes/*/lxc/*.conf; do

@@ -101,7 +101,7 @@ passthrough() {
 
 # These variables would limit the inventory to a part of the vCenter.
 unset GOVC_HOST GOVC_VM GOVC_CLUSTER GOVC_DATACENTER
-section revision echo 2
+section revision echo 3
 section date date -u +%Y-%m-%dT%H:%M:%SZ
 section networks networks
 section folders collect f name parent
@@ -109,7 +109,7 @@ section datacenters collect d name parent
 section clusters collect c name parent configurationEx summary
 section hosts collect h name parent network summary.hardware summary.config.product summary.currentEVCModeKey \
     summary.maxEVCModeKey runtime.connectionState runtime.inMaintenanceMode runtime.powerState runtime.dasHostState \
-    summary.quickStats.overallCpuUsage
+    runtime.vsanRuntimeInfo summary.quickStats.overallCpuUsage
 section vms collect m name datastore network summary.config.memorySizeMB summary.config.numCpu summary.config.template \
     summary.config.memoryReservation summary.config.cpuReservation summary.config.ftInfo summary.storage \
     summary.config.vmPathName summary.quickStats.hostMemoryUsage summary.quickStats.balloonedMemory \

@@ -80,6 +80,8 @@
                 state = "$($vmHost.ConnectionState)"; haState = $summary.Runtime.DasHostState.State
                 memory = [long] ($vmHost.MemoryTotalGB * 1GB); cores = $vmHost.NumCpu
                 threads = $summary.Hardware.NumCpuThreads; totalMhz = $vmHost.CpuTotalMhz; usedMhz = $vmHost.CpuUsageMhz
+                vsanMembers = @($summary.Runtime.VsanRuntimeInfo.MembershipList | Where-Object { $_ }).Count
+                vsanDiskIssues = @($summary.Runtime.VsanRuntimeInfo.DiskIssues | Where-Object { $_ }).Count
                 tiering = "$($vmHost.ExtensionData.Hardware.MemoryTieringType)"
                 networks = @($vmHost.ExtensionData.Network.Value)
                 networkNames = @(foreach ($id in $vmHost.ExtensionData.Network.Value) {
@@ -125,7 +127,7 @@
     }
 
     $json = ConvertTo-Json $inventory -Depth 6 -Compress
-    $bytes = [Text.Encoding]::UTF8.GetBytes("#headroom-inventory 1 vsphere`n#section revision`n2`n#section date`n$([DateTime]::UtcNow.ToString('s'))Z`n#section inventory`n$json`n#end`n")
+    $bytes = [Text.Encoding]::UTF8.GetBytes("#headroom-inventory 1 vsphere`n#section revision`n3`n#section date`n$([DateTime]::UtcNow.ToString('s'))Z`n#section inventory`n$json`n#end`n")
     $packed = New-Object IO.MemoryStream
     $gzip = New-Object IO.Compression.GZipStream($packed, [IO.Compression.CompressionMode]::Compress)
     $gzip.Write($bytes, 0, $bytes.Length)

@@ -45,9 +45,9 @@ shared_networks() {
         $1 == "managed" && $NF == "false" || /(\):|;) assume_network_is_shared: true(;|$)/ { print id }'
 }
 
-section revision echo 2
+section revision echo 3
 section date date -u +%Y-%m-%dT%H:%M:%SZ
-section pool xe pool-list params=uuid,name-label,ha-enabled,ha-overcommitted
+section pool xe pool-list params=uuid,name-label,ha-enabled,ha-overcommitted,ha-statefiles
 section hosts xe host-list \
     params=uuid,name-label,enabled,host-metrics-live,memory-total,memory-overhead,cpu_info,software-version
 section vms xe vm-list is-a-template=false \

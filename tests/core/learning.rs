@@ -1,5 +1,6 @@
 //! A learned plan reproduces its logs, and predicts other real QEMU migrations on the same link.
 
+use headroom_text::report::migration::learned::learned;
 use std::time::Duration;
 
 use headroom_migration::calibration::{Calibration, LoggedMigration, replay, screening};
@@ -145,4 +146,94 @@ fn a_learned_plan_reproduces_consistent_logs() {
             assert!(factor <= 1.3, "seed {seed}, {}: {factor}", vm.name);
         }
     }
+}
+
+/// A Proxmox VE task that copies a VM of `gib` from its fifth second. `progress` has each further
+/// second with the MiB sent until then.
+fn task(id: u32, gib: u64, progress: &[(u64, f64)], total: u64) -> String {
+    let at = |second: u64| format!("2026-03-02 09:{:02}:{:02}", second / 60, second % 60);
+    let mut lines = vec![
+        format!("{} starting migration of VM {id} to node 'b' (192.0.2.2)", at(0)),
+        format!("{} start migrate command to unix:/run/qemu-server/{id}.migrate", at(5)),
+    ];
+    for (second, mib) in progress {
+        let amount = format!("{mib:.1} MiB of {gib}.0 GiB VM-state, 1.0 GiB/s");
+        lines.push(format!("{} migration active, transferred {amount}", at(5 + second)));
+    }
+    lines.push(format!("{} average migration speed: 1.0 GiB/s - downtime 70 ms", at(total - 3)));
+    let duration = format!("00:{:02}:{:02}", total / 60, total % 60);
+    lines.push(format!("{} migration finished successfully (duration {duration})", at(total)));
+    lines.join("\n")
+}
+
+fn learned_mib_per_second(log: &str) -> Option<u64> {
+    let rate = learn(&Plan::empty("", PlatformId::Proxmox), &read(log).migrations).rate;
+    rate.map(|rate| rate.bytes_per_second() >> 20)
+}
+
+#[test]
+fn the_progress_of_a_mostly_empty_guest_shows_the_rate() {
+    // 4 GiB at 200 MiB/s, 25 s of empty pages, and 2 GiB more. The average is 109 MiB/s.
+    let sent = |second: u64| 200.0 * (second.min(20) + second.saturating_sub(45)) as f64;
+    let progress = Vec::from_iter((1..=55).map(|second| (second, sent(second))));
+    assert_eq!(learned_mib_per_second(&task(7, 128, &progress, 64)), Some(200));
+}
+
+/// The figures of task logs that their authors published on GitHub with notes on their laboratories.
+#[test]
+fn published_migrations_teach_only_a_rate_that_they_show() {
+    let half_full = [357.9, 735.9, 1126.4, 1331.2, 1638.4, 1843.2, 2252.8, 2560.0];
+    let half_full = task(105, 4, &Vec::from_iter((1..).zip(half_full)), 18);
+    assert_eq!(learned_mib_per_second(&half_full), Some(320));
+    // These guests are mostly empty, and their copies took one or two seconds.
+    for progress in [&[(1, 248.7)][..], &[(1, 221.0), (2, 289.1)]] {
+        assert_eq!(learned_mib_per_second(&task(350, 2, progress, 11)), None);
+    }
+    // Of this mostly empty guest, only the first and the last amount and a rate of 113 MiB/s are published.
+    let steady = (1..=28).map(|second| (second, 107.8 + 113.6 * (second - 1) as f64));
+    assert_eq!(learned_mib_per_second(&task(110, 16, &Vec::from_iter(steady), 37)), Some(113));
+}
+
+#[test]
+fn a_measured_vm_gets_its_own_row() {
+    let mut plan = Plan::empty("", PlatformId::Proxmox);
+    plan.vms = vec![VmGroup { count: 3, ..VmGroup::new("db1", Memory::from_gib(32), 4) }];
+    let log = format!("7 db2 running 32768\n{}", task(7, 32, &[(1, 300.0), (20, 6144.0)], 29));
+    let (learned, vms) = learn(&plan, &read(&log).migrations).apply_to(&plan);
+    let rows = Vec::from_iter(learned.vms.iter().map(|vm| (vm.name.as_str(), vm.memory_in_use)));
+    assert_eq!(rows, [("db1", None), ("db2", Some(Memory::from_gib(6))), ("db3", None)]);
+    assert_eq!(vms, 1);
+}
+
+#[test]
+fn the_log_of_another_platform_is_refused() {
+    let log = read(&task(7, 8, &[(1, 300.0), (25, 7500.0)], 34));
+    for platform in [PlatformId::HyperV2022, PlatformId::Vsphere8, PlatformId::KvmPacemaker] {
+        let result = learned(&Plan::empty("", platform), &log);
+        assert!(result.plan.is_none(), "{platform:?}");
+        assert!(
+            result.text.headline.contains("Ignored 1 migration from Proxmox VE"),
+            "{platform:?}"
+        );
+    }
+    assert!(learned(&Plan::empty("", PlatformId::Proxmox), &log).plan.is_some());
+}
+
+#[test]
+fn a_drain_that_was_far_slower_than_the_links_lowers_the_rate() {
+    let mut plan = Plan::empty("", PlatformId::HyperV2022);
+    plan.vms = vec![VmGroup { count: 2, ..VmGroup::new("sql1", Memory::from_gib(32), 4) }];
+    let times = |plan: &Plan, entry: &LoggedMigration| {
+        replay::predict(&Environment::from_plan(plan), entry, &plan.vms[0]).unwrap().total
+    };
+    let shared = |vm: &str| LoggedMigration {
+        vm: vm.to_owned(),
+        sharing: Some(headroom_model::units::Percent::new(200)),
+        ..LoggedMigration::default()
+    };
+    let total = Some(times(&plan, &shared("sql1")).mul_f64(1.6));
+    let logged = ["sql1", "sql2"].map(|vm| LoggedMigration { total, ..shared(vm) });
+    let learned = learn(&plan, &logged).apply_to(&plan).0;
+    assert!(replay::worst_mismatch(&plan, &logged).is_some());
+    assert!(replay::worst_mismatch(&learned, &logged).is_none());
 }

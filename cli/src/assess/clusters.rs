@@ -10,7 +10,7 @@ use headroom_import::{
 };
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
-use headroom_model::edit::record_entries;
+use headroom_model::edit::{planned, record_entries};
 use headroom_model::model::{CheckKind, HostState, ImportNote, Plan};
 use headroom_model::update::Requirement;
 use headroom_output::import::requirements;
@@ -228,6 +228,11 @@ impl Query<'_> {
             }
             DecodedInput::Plan(mut opened) => {
                 history.stored.clusters.push(StoredCluster::new(Ok(opened.plan.clone())));
+                if overrides.confirmation.covers(&Cluster::from_plan(&opened.plan))
+                    && planned::has_finding(&opened.plan)
+                {
+                    planned::confirm(&mut opened.plan);
+                }
                 opened.problems.extend(overrides.readings.apply_to_plan(&mut opened.plan));
                 history.origins.push(ClusterOrigin { stored: Some(0), ..ClusterOrigin::default() });
                 return Ok(Input { selection: Selection::One(opened), history });
@@ -278,6 +283,12 @@ fn advise_on_doubts(
 ) {
     let is_fleet = history.stored.clusters.len() > 1;
     for (entry, origin) in imported.clusters.iter_mut().zip(&mut history.origins) {
+        if confirmation.covers(&entry.cluster)
+            && let Ok(opened) = &mut entry.opened
+            && planned::has_finding(&opened.plan)
+        {
+            planned::confirm(&mut opened.plan);
+        }
         if origin.doubt == Some(Doubt::NotDescribed) && confirmation.covers(&entry.cluster) {
             origin.doubt = None;
             continue;
@@ -294,6 +305,10 @@ fn advise_on_doubts(
         for problem in entry.opened.iter_mut().flat_map(|opened| &mut opened.problems) {
             if problem.code.0 == code::DOUBTFUL_UPDATE {
                 problem.action = format!("Check the input. If it is right, add {confirm}.");
+            } else if problem.code.0 == code::PLANNED_HOSTS {
+                problem.action = format!(
+                    "Update from an export that lists the hosts. If the hardware is installed, add {confirm}."
+                );
             }
         }
         for problem in &mut imported.problems {

@@ -44,7 +44,8 @@ fn junit(clusters: &[ClusterResult]) -> String {
     );
     for cluster in clusters {
         let name = escape_xml(&cluster.row.name);
-        let verdict = escape_xml(&format!("{}: {}", cluster.row.label(), cluster.row.verdict));
+        let verdict = format!("{}: {}", cluster.row.label(), cluster.row.verdict);
+        let verdict = escape_xml(&cluster.row.with_planned_hosts(verdict));
         text += &format!("<testcase classname=\"headroom\" name=\"{name}\">");
         text += &match (cluster.status, &cluster.unmet) {
             (0, _) => format!("<system-out>{verdict}</system-out>"),
@@ -148,7 +149,25 @@ fn prometheus(clusters: &[ClusterResult]) -> String {
             }
         }
     }
-    text + &summary_metrics(clusters)
+    text + &summary_metrics(clusters) + &planned_host_metrics(clusters)
+}
+
+/// A sample for each planned host. Without one, the metric is absent.
+fn planned_host_metrics(clusters: &[ClusterResult]) -> String {
+    let mut text = String::new();
+    for cluster in clusters {
+        for host in &cluster.row.planned_hosts {
+            let (cluster, host) = (cluster_label(cluster), label_value(host));
+            text += &format!("headroom_planned_host{{cluster=\"{cluster}\",host=\"{host}\"}} 1\n");
+        }
+    }
+    if text.is_empty() {
+        return text;
+    }
+    "# HELP headroom_planned_host 1 for each host whose hardware no inventory confirms.\n\
+     # TYPE headroom_planned_host gauge\n"
+        .to_owned()
+        + &text
 }
 
 /// The status and the checks as state sets: 1 for the present state, and 0 for each other one.
@@ -183,5 +202,9 @@ fn summary_metrics(clusters: &[ClusterResult]) -> String {
 
 /// The name of a cluster as the value of a label.
 fn cluster_label(cluster: &ClusterResult) -> String {
-    printable(&cluster.row.name).replace('\\', "\\\\").replace('"', "\\\"")
+    label_value(&cluster.row.name)
+}
+
+fn label_value(text: &str) -> String {
+    printable(text).replace('\\', "\\\\").replace('"', "\\\"")
 }

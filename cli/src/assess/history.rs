@@ -74,10 +74,7 @@ pub fn unrefreshed_part(plan: &Plan, origin: &ClusterOrigin) -> Option<PlanPart>
         return Some(PlanPart::Vms);
     }
     let has_sized_hosts = plan.hosts.iter().any(|host| host.memory.kib() > 0);
-    // VMs show that their hosts exist, but not that a planned upgrade was made.
-    let is_shown_by_vms =
-        plan.edited_hosts.is_empty() && origin.update.as_ref().is_some_and(Update::shows_hosts);
-    let has_hosts = stated.has_hosts || is_shown_by_vms;
+    let has_hosts = stated.has_hosts || origin.update.as_ref().is_some_and(Update::shows_hosts);
     (!has_hosts && has_sized_hosts).then_some(PlanPart::Hosts)
 }
 

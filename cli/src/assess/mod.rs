@@ -194,12 +194,13 @@ fn assess_selection(selection: Selection, arguments: &Arguments, may_print: bool
 
 /// Assesses the selected clusters.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
+    save::versions::remember_if_piped(&arguments.files, arguments.save.as_deref());
     let overrides = &arguments.overrides;
     let query = Query {
         names: &arguments.cluster,
         removed: &arguments.remove_cluster,
         required: arguments.require,
-        accepted: &arguments.requirement.accept,
+        accepted: &arguments.requirement.accepted_checks(),
         ..Query::default()
     };
     let input = arguments.typed.input(&query, &arguments.files, overrides)?;
@@ -289,7 +290,7 @@ impl AssessedPlan {
             .require
             .zip(overview.map(headroom_analysis::analysis::overview::Overview::assessment));
         let requirement = required.map(|(failures, assessment)| {
-            Requirement::new(plan, assessment, failures, &arguments.requirement.accept)
+            Requirement::new(plan, assessment, failures, &arguments.requirement.accepted_checks())
         });
         let unmet = requirement.as_ref().and_then(Requirement::unmet);
         let caveat = requirement.as_ref().and_then(Requirement::caveat);

@@ -12,18 +12,42 @@ use crate::answer::Message;
 #[derive(clap::Args, Default)]
 pub struct RequirementOptions {
     /// With --require, pass although this check is unconfirmed; repeat it for several
-    #[arg(long, value_name = "CHECK", requires = "require", value_parser = check_parser())]
-    pub accept: Vec<CheckKind>,
+    #[arg(long, value_name = "CHECK", requires = "require", value_parser = accept_parser(false))]
+    accept: Vec<Accepted>,
     /// With --require, also fail if an update lists no VMs, or does not confirm the hosts
     #[arg(long, requires = "require")]
     pub strict: bool,
 }
 
-fn check_parser() -> impl TypedValueParser<Value = CheckKind> {
-    let keys = PossibleValuesParser::new(CheckKind::ALL.iter().map(|kind| kind.word().key));
-    keys.try_map(|key| {
-        CheckKind::ALL.iter().copied().find(|kind| kind.word().key == key).ok_or("unknown check")
+/// A value of `--accept`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Accepted {
+    /// An unconfirmed check.
+    Check(CheckKind),
+    /// The conditions of a what-if.
+    Steps,
+}
+
+/// The parser of `--accept`. Only `what-if` offers `steps`.
+pub fn accept_parser(offers_steps: bool) -> impl TypedValueParser<Value = Accepted> {
+    let checks = CheckKind::ALL.iter().map(|kind| kind.word().key);
+    PossibleValuesParser::new(checks.chain(offers_steps.then_some("steps"))).map(|key| {
+        let kind = CheckKind::ALL.iter().find(|kind| kind.word().key == key);
+        kind.map_or(Accepted::Steps, |kind| Accepted::Check(*kind))
     })
+}
+
+impl RequirementOptions {
+    /// The checks that may be unconfirmed.
+    pub fn accepted_checks(&self) -> Vec<CheckKind> {
+        let is_accepted = |kind: &CheckKind| self.accept.contains(&Accepted::Check(*kind));
+        CheckKind::ALL.iter().copied().filter(is_accepted).collect()
+    }
+
+    /// Whether a what-if may pass on conditions.
+    pub fn accepts_steps(&self) -> bool {
+        self.accept.contains(&Accepted::Steps)
+    }
 }
 
 /// The checks of a cluster for the number of failures that `--require` names.

@@ -77,7 +77,7 @@ impl UpdateReport {
         }
         if !with_old_hosts.is_empty() {
             let names = list(with_old_hosts, 3);
-            lines.push(format!("The input lists no hosts, so those of {names} are as saved, with any planned purchase."));
+            lines.push(format!("The input lists no hosts, so those of {names} are as saved."));
         }
         UpdateReport { lines, warnings }
     }

@@ -16,6 +16,15 @@ pub fn remember(path: &Path, content: Option<&[u8]>) {
     seen.push((path.to_owned(), content.map(hash)));
 }
 
+/// Records the file that a command will save, if it reads standard input, which may come from that file.
+pub fn remember_if_piped(inputs: &[PathBuf], target: Option<&Path>) {
+    if let Some(path) = target.filter(|path| path.is_file())
+        && inputs.iter().any(|input| input == Path::new("-"))
+    {
+        remember(path, std::fs::read(path).ok().as_deref());
+    }
+}
+
 /// Fails if the file is no longer as it was first seen.
 pub(super) fn check_unchanged(path: &Path) -> Result<(), Message> {
     let seen = SEEN.lock().unwrap_or_else(PoisonError::into_inner);

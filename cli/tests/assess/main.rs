@@ -20,6 +20,7 @@ mod first_attempts;
 mod fleet_sequences;
 mod inputs;
 mod inventories;
+mod jobs;
 mod kubevirt;
 mod layout;
 mod machine_output;

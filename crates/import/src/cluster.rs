@@ -103,7 +103,7 @@ impl Cluster {
     }
 
     /// Describes a whole plan as a single cluster.
-    pub(crate) fn from_plan(plan: &Plan) -> Cluster {
+    pub fn from_plan(plan: &Plan) -> Cluster {
         Cluster {
             label: plan.name.clone(),
             hosts: plan.host_count(),

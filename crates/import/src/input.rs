@@ -597,13 +597,13 @@ fn decode_delimited(
     }
     let separator = csv::detect_separator(header.unwrap_or(first_line));
     match csv::read_with(text, separator, on_progress) {
-        Ok((mut sheet, quote_warning)) => {
+        Ok((mut sheet, quote_warnings)) => {
             if header.is_none() {
                 add_generic_headers(&mut sheet);
             }
             let mut input = from_sheets(name, vec![sheet], separator, Layout::Text);
             if let DecodedInput::Sources(sources) = &mut input {
-                sources.problems.extend(quote_warning);
+                sources.problems.extend(quote_warnings);
             }
             Ok(input)
         }

@@ -2,6 +2,7 @@
 //!
 //! Every format produces an inventory, and only `assemble` converts it to a plan.
 
+use crate::cells::differing_hosts::TellingColumn;
 use headroom_model::base::problem::Problem;
 use headroom_model::base::{Interner, Lookup};
 
@@ -72,6 +73,8 @@ pub(crate) struct HostNotes {
     pub(crate) table_number: usize,
     /// The index and the text of each note, and of each cell of a generic table that is not understood.
     pub(crate) remarks: Vec<(usize, String)>,
+    /// The columns of the remarks that may tell whether a host is in service.
+    pub(crate) telling: Vec<TellingColumn>,
     /// Whether a cell other than a note shows that the row is a host, as its state or its rack does.
     pub(crate) is_described: bool,
 }
@@ -275,6 +278,8 @@ pub(crate) struct Inventory {
     /// Ignored columns that may show which hosts are in service. The first of each list decides
     /// whether any is asked about.
     pub(crate) ambiguous_columns: Vec<Vec<AmbiguousColumn>>,
+    /// The questions about state columns that are not understood, which a placement makes unnecessary.
+    pub(crate) unread_states: Vec<Inquiry>,
     /// The questions about hosts that may be totals, which are dropped if they run VMs.
     pub(crate) possible_totals: Vec<Inquiry>,
     /// The columns and tables that need a reading, or have one.

@@ -7,6 +7,7 @@
 use headroom_document::plans::{StoredCluster, check_count, renumber_report};
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
+use headroom_model::edit::planned;
 use headroom_model::model::{Plan, PlatformId};
 use headroom_model::units::excerpt;
 use headroom_model::update::{ClusterUpdate, Pairing, Stated, Update, find_matches, update_fleet};
@@ -102,7 +103,13 @@ pub fn join(sources: &Sources, options: &Options) -> Result<Joined, Problem> {
     let inventory = Inventory::from_sources(sources, options, &mut Progress::new(&mut |_| {}));
     let questions = inventory.questions.0.clone();
     let (imported, extents) = assemble_each(inventory, options)?;
-    let (pairings, updates) = update_plans(&stored.clusters, &imported.clusters, &extents, options);
+    let (pairings, mut updates) =
+        update_plans(&stored.clusters, &imported.clusters, &extents, options);
+    for update in &mut updates {
+        if update.plan.is_some_and(|plan| is_confirmed(&stored.clusters[plan].cluster, options)) {
+            planned::confirm(&mut update.result.plan);
+        }
+    }
     stored.problems = imported.problems;
     let mut joined = Joined { imported: stored, origins, merged: Vec::new(), report, questions };
     let mut positions = Vec::new();
@@ -150,7 +157,7 @@ fn update_plans(
         let updates = update_fleet(plans, &inputs, &pairings);
         // Declining an update also undoes its transfers, which can make others doubtful.
         let mut has_declined = false;
-        for update in updates.iter().filter(|_| !options.confirms_update) {
+        for update in &updates {
             if let (Some(plan), Some(input)) = (update.plan, update.input)
                 && let Some(reason) = reason_to_doubt(update, &stored[plan], options)
             {
@@ -164,14 +171,19 @@ fn update_plans(
     }
 }
 
+/// Whether the user has confirmed the update of this cluster.
+fn is_confirmed(cluster: &Cluster, options: &Options) -> bool {
+    let mut review = options.review.iter();
+    options.confirms_update || review.any(|review| review.0.confirms(cluster))
+}
+
 /// Explains why the update of a stored plan needs a confirmation that it does not have.
 fn reason_to_doubt(
     update: &ClusterUpdate,
     stored: &ClusterOpened,
     options: &Options,
 ) -> Option<String> {
-    let review = options.review.as_ref().map(|review| &review.0);
-    if review.is_some_and(|review| review.confirms(&stored.cluster)) {
+    if is_confirmed(&stored.cluster, options) {
         return None;
     }
     if let Some(age) = update.result.doubtful_age() {
@@ -181,8 +193,8 @@ fn reason_to_doubt(
         return Some(evidence.sentence());
     }
     let before = &stored.opened.as_ref().ok()?.plan;
-    match review {
-        Some(review) => update.result.doubtful_omission(before, &|plan| review.passes(plan)),
+    match &options.review {
+        Some(review) => update.result.doubtful_omission(before, &|plan| review.0.passes(plan)),
         None => update.result.suspect_removal().or_else(|| update.result.running_removal()),
     }
 }

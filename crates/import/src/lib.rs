@@ -71,6 +71,7 @@ mod vendors;
 
 pub use assemble::current_plan::without_example_data;
 pub use assemble::per_cluster::{ClusterOpened, ImportedClusters};
+pub use cells::formulas::UNSAVED_FORMULA;
 pub use cluster::{Cluster, ClusterKind};
 pub use column_filter::{columns_read, has_size_headers, is_row_of_vcpus, may_be_header_row};
 pub use decode::csv;

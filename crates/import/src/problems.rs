@@ -61,6 +61,8 @@ pub(crate) struct ReportedProblem {
     pub(crate) part: Option<PlanPart>,
     /// The members of that part without which the problem ends, or the columns that it calls ignored.
     pub(crate) names: Vec<String>,
+    /// Whether it is about the row of a host that is left out.
+    pub(crate) leaves_host_out: bool,
     /// The host or VM of its row; empty if it is not about one row.
     subject: String,
     /// The parts of the problem, if it is about one row.
@@ -90,6 +92,7 @@ pub(crate) fn unconfirmed_check(code: u16) -> Option<CheckKind> {
         | code::EMPTY_CELL
         | code::ASSUMED_VCPUS
         | code::DOUBTFUL_HOST
+        | code::DIFFERING_HOST
         | code::INCOMPLETE
         | code::LEFTOVER_COLUMN
         | code::SEVERAL_IN_NAME
@@ -224,6 +227,7 @@ impl Problems {
             note,
             part: None,
             names: Vec::new(),
+            leaves_host_out: false,
             subject: String::new(),
             row: None,
             origin,
@@ -257,6 +261,11 @@ impl Problems {
                 reported.problem = row.warning("");
             }
         }
+    }
+
+    /// Records that the problems since `mark` leave the row of a host out.
+    pub(crate) fn leave_host_out(&mut self, mark: usize) {
+        self.since(mark).for_each(|reported| reported.leaves_host_out = true);
     }
 
     /// Attributes problems to the hosts or to the VMs.
@@ -363,6 +372,10 @@ impl Problems {
     pub(crate) fn into_list(self) -> Vec<Problem> {
         let (mut shown, mut omitted) = (Vec::new(), self.dropped);
         for ReportedProblem { mut problem, .. } in self.grouped() {
+            // The assessment reports this one, if the result depends on it.
+            if problem.code.0 == code::DIFFERING_HOST {
+                continue;
+            }
             // The warning keeps its released code. Only its note needs a separate one.
             if problem.code.0 == code::ASSUMED_VCPUS {
                 problem.code.0 = code::EMPTY_CELL;
@@ -411,7 +424,11 @@ fn merge_group(group: &[&ReportedProblem]) -> Option<ReportedProblem> {
             0 => String::new(),
             count => {
                 let rows = counted(count, "more row", "more rows");
-                format!(" and {rows} ({})", list_names(&names))
+                if names.iter().all(|name| *name == first.subject) {
+                    format!(" and {rows}")
+                } else {
+                    format!(" and {rows} ({})", list_names(&names))
+                }
             }
         };
         let name = list_names(&[&first.subject]);

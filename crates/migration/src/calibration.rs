@@ -3,8 +3,9 @@
 //! rate = memory sent / copy time; setup = total − copy time − downtime
 //!
 //! The median of several migrations is used. The memory that a VM sent counts as its memory in use.
-//! The logged pauses give the range of the pause. A short copy, or one of mostly empty memory,
-//! gives only a lower bound of the rate, unless copies of different sizes agree. Each value must then pass a replay of the logs.
+//! The logged pauses give the range of the pause. A short copy gives only a lower bound of the rate,
+//! unless copies of different sizes agree. So does one of mostly empty memory, unless its progress
+//! shows how fast the used part was sent. Each value must then pass a replay of the logs.
 //!
 //! Some platforms log only durations. A line is then fitted to duration over VM size: its slope is
 //! the time per byte, and its intercept is the setup time. The Theil-Sen estimator is used because
@@ -18,10 +19,12 @@
 
 mod drains;
 mod limits;
+mod origin;
 pub mod replay;
 pub mod screening;
 mod sharing;
 
+use headroom_model::edit::names::split_member;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -33,6 +36,7 @@ use headroom_model::settings::transport::TransportOption;
 use headroom_model::units::{ByteRate, Memory, Percent, seconds};
 
 use crate::{VmInputs, goodput};
+pub use origin::LogOrigin;
 
 /// The smallest transfer that yields a rate. Connection setup dominates smaller ones.
 const MIN_SENT: Memory = Memory::from_mib(64);
@@ -92,6 +96,8 @@ pub struct LoggedMigration {
     pub sent: Option<Memory>,
     /// The duration of the memory copy.
     pub copying: Option<Duration>,
+    /// The rate while the copy sent used memory and skipped little, if the log shows its progress.
+    pub sending_rate: Option<ByteRate>,
     /// The time from the migration request until the VM ran on the target.
     pub total: Option<Duration>,
     /// How long the VM was paused.
@@ -105,6 +111,8 @@ pub struct LoggedMigration {
     pub transport: Option<TransportOption>,
     /// Whether the platform logs a move of disks in the same way.
     pub may_include_disks: bool,
+    /// The platforms that write such a log.
+    pub origin: Option<LogOrigin>,
 }
 
 /// The calibrated values. A value is `None` if the logs do not determine it.
@@ -173,8 +181,9 @@ fn find_speed(plan: &Plan, logged: &[LoggedMigration]) -> Calibration {
     if let Some(lower_bound) = lower_median(logged.iter().filter_map(LoggedMigration::rate)) {
         let assumed = goodput::alone(&EffectiveNetwork::from_plan(plan));
         let clear = logged.iter().filter(|entry| entry.shows_rate());
-        let rate =
-            lower_median(clear.filter_map(LoggedMigration::rate)).or_else(|| common_rate(logged));
+        let rate = lower_median(clear.filter_map(LoggedMigration::rate))
+            .or_else(|| lower_median(logged.iter().filter_map(|entry| entry.sending_rate)))
+            .or_else(|| common_rate(logged));
         let rate = rate.or((lower_bound > assumed).then_some(lower_bound));
         return Calibration { rate, ..Calibration::default() };
     }
@@ -337,8 +346,7 @@ impl Calibration {
         *self == Calibration::default()
     }
 
-    /// Returns the plan with the calibrated values, and the number of VM groups that matched by
-    /// name.
+    /// Returns the plan with the calibrated values, and the number of VMs that matched by name.
     pub fn apply_to(&self, plan: &Plan) -> (Plan, usize) {
         let mut plan = plan.clone();
         if let Some(transport) = self.transport {
@@ -358,17 +366,24 @@ impl Calibration {
             [network.shortest_pause, network.typical_pause, network.longest_pause] =
                 pauses.map(truncate_to_millis).map(Some);
         }
-        let mut matched_groups = 0;
-        for group in &mut plan.vms {
-            // The value of a group is that of all its VMs, so each needs a measurement.
-            let sizes = member_names(group).map(|name| find_size(&self.in_use, &name));
-            let sizes: Option<Vec<Memory>> = sizes.collect();
-            if let Some(in_use) = sizes.and_then(|sizes| lower_median(sizes.into_iter())) {
-                group.memory_in_use = Some(in_use.min(group.memory.assigned()));
-                matched_groups += 1;
+        let (mut position, mut matched_vms) = (0, 0);
+        while let Some(group) = plan.vms.get(position) {
+            let sizes =
+                Vec::from_iter(member_names(group).map(|name| find_size(&self.in_use, &name)));
+            let measured = sizes.iter().position(Option::is_some);
+            if let Some(member) = measured.filter(|_| sizes.contains(&None)) {
+                // The value of a row is that of all its VMs, so a measured one gets its own.
+                split_member(&mut plan, position, member as u32);
+                continue;
             }
+            if let Some(in_use) = lower_median(sizes.iter().flatten().copied()) {
+                let group = &mut plan.vms[position];
+                group.memory_in_use = Some(in_use.min(group.memory.assigned()));
+                matched_vms += sizes.len();
+            }
+            position += 1;
         }
-        (plan, matched_groups)
+        (plan, matched_vms)
     }
 }
 
@@ -384,7 +399,7 @@ fn find_size(sizes: &[(String, Memory)], vm: &str) -> Option<Memory> {
 }
 
 /// The group of the plan that has a VM of this name.
-pub(crate) fn find_vm_group<'a>(plan: &'a Plan, vm: &str) -> Option<&'a VmGroup> {
+pub fn find_vm_group<'a>(plan: &'a Plan, vm: &str) -> Option<&'a VmGroup> {
     let mut groups = plan.vms.iter();
     groups.find(|group| member_names(group).any(|name| name == vm))
 }

@@ -143,8 +143,11 @@ impl Mobility {
 pub enum Preparation {
     /// Eject an ISO image that the target lacks.
     EjectImage,
-    /// Check that the target's CPU is of the same or a newer generation.
-    CheckCpu,
+    /// Check that the target's CPU is of the same or a newer generation, because the VM does not use
+    /// the compatibility mode with this name.
+    CheckCpu(&'static str),
+    /// Check that the VM uses that mode.
+    CheckCpuMode(&'static str),
     /// Delete the snapshots that have a disk or an image on local storage.
     DeleteSnapshots,
     /// Update the target, whose software is older than the source's.
@@ -171,9 +174,9 @@ pub fn vms_to_prepare(plan: &Plan, step: Preparation) -> Vec<&VmGroup> {
         }
         Preparation::ShareMount => running.filter(|vm| vm.limited_by.bind_mount).collect(),
         // It depends on the hosts alone.
-        Preparation::UpdateTarget => Vec::new(),
-        Preparation::CheckCpu if cpu_compatibility(plan) != CpuCompatibility::No => Vec::new(),
-        Preparation::CheckCpu => running
+        Preparation::UpdateTarget | Preparation::CheckCpuMode(_) => Vec::new(),
+        Preparation::CheckCpu(_) if cpu_compatibility(plan) != CpuCompatibility::No => Vec::new(),
+        Preparation::CheckCpu(_) => running
             .filter(|vm| {
                 !vm.limited_by.processor_compatibility && !vm.moves_by_restart(plan.platform)
             })

@@ -10,7 +10,7 @@ pub(super) use super::report::ClusterChange;
 use headroom_analysis::advice::moves::MoveMethod;
 use headroom_analysis::what_if::{Change, Steps, WhatIf};
 use headroom_model::base::problem::{Place, Problem};
-use headroom_text::report::what_if::headline;
+use headroom_text::report::what_if::{further_steps, headline};
 
 use super::report::{Number, Summary};
 use headroom_document::document;
@@ -63,6 +63,9 @@ pub struct WhatIfResult<Plan> {
     pub answer: &'static str,
     /// The answer in words.
     pub headline: String,
+    /// What you must do or accept beyond the changes, each as a clause that follows “if you”. The moves that empty or
+    /// replace a host are not among them.
+    pub conditions: Vec<String>,
     /// The summary, without `headroom`.
     pub before: Summary,
     /// The summary, without `headroom`.
@@ -138,6 +141,7 @@ pub fn serializable(result: &WhatIf) -> WhatIfResult<impl Serialize> {
         possible: result.is_possible(),
         answer: result.decision().answer.key(),
         headline: headline(result),
+        conditions: further_steps(result),
         before: Summary::with_tolerance(result.original(), &result.before, &before),
         after: Summary::with_tolerance(&result.plan, &result.after, &after),
         status_during_reboot: result.during_reboot.as_ref().map(|summary| summary.status.key()),

@@ -6,9 +6,9 @@
 
 use std::io::{BufRead, BufReader, Cursor};
 
-use calamine::{Cell, Data, DataRef, Ods, Range, Reader};
+use calamine::{Cell, CellType, Data, DataRef, Ods, Range, Reader};
 use headroom_document::limits;
-use headroom_import::Sheet;
+use headroom_import::{Sheet, UNSAVED_FORMULA};
 use headroom_model::base::problem::Problem;
 use quick_xml::events::{BytesStart, Event};
 use zip::ZipArchive;
@@ -19,8 +19,15 @@ use crate::sheet_builder::{SheetBuilder, build};
 /// A loaded cell counts as this many bytes of a workbook's unpacked size, which allows about four million.
 const BYTES_PER_CELL: u64 = 128;
 
-/// The cells of each sheet, by its name.
-pub(crate) struct OpenDocument(Vec<(String, Range<Data>)>);
+/// The sheets of a workbook.
+pub(crate) struct OpenDocument(Vec<LoadedSheet>);
+
+struct LoadedSheet {
+    name: String,
+    values: Range<Data>,
+    /// The positions of the formulas that have no saved value.
+    unsaved: Vec<(u32, u32)>,
+}
 
 impl OpenDocument {
     /// Loads a workbook, and subtracts its size from `remaining_bytes`. Returns `None` for another format.
@@ -36,7 +43,12 @@ impl OpenDocument {
             return Err(unreadable());
         }
         sheets.sort_by_key(|(name, _)| names.iter().position(|other| other == name));
-        Ok(Some(OpenDocument(sheets)))
+        let with_formulas = |(name, values): (String, Range<Data>)| {
+            let formulas = workbook.worksheet_formula(&name).map_err(|_| unreadable())?;
+            Ok(LoadedSheet { unsaved: unsaved_formulas(&values, &formulas), name, values })
+        };
+        let sheets: Result<_, Problem> = sheets.into_iter().map(with_formulas).collect();
+        Ok(Some(OpenDocument(sheets?)))
     }
 
     pub(crate) fn sheets(
@@ -44,15 +56,33 @@ impl OpenDocument {
         skip_unrecognized: bool,
         max_bytes: usize,
     ) -> Result<Vec<Sheet>, Problem> {
-        let read = |(name, range): &(String, Range<Data>)| {
-            let (top, left) = range.start().unwrap_or_default();
-            let mut cells = range.used_cells().map(|(row, column, value)| {
-                Cell::new((top + row as u32, left + column as u32), borrowed(value))
-            });
-            build(SheetBuilder::new(name, skip_unrecognized, max_bytes), || Ok(cells.next()), || {})
+        let read = |LoadedSheet { name, values, unsaved }: &LoadedSheet| {
+            let mut saved = used_cells(values).map(|(at, value)| (at, borrowed(value))).peekable();
+            let mut unsaved = unsaved.iter().peekable();
+            let next_cell = || {
+                let formula = unsaved.next_if(|at| saved.peek().is_none_or(|next| **at < next.0));
+                let formula = formula.map(|at| (*at, DataRef::SharedString(UNSAVED_FORMULA)));
+                Ok(formula.or_else(|| saved.next()).map(|(at, value)| Cell::new(at, value)))
+            };
+            build(SheetBuilder::new(name, skip_unrecognized, max_bytes), next_cell, || {})
         };
         self.0.iter().map(read).collect()
     }
+}
+
+/// The cells that are not empty, with their positions in the sheet.
+fn used_cells<T: CellType>(range: &Range<T>) -> impl Iterator<Item = ((u32, u32), &T)> {
+    let (top, left) = range.start().unwrap_or_default();
+    let cells = range.used_cells();
+    cells.map(move |(row, column, value)| ((top + row as u32, left + column as u32), value))
+}
+
+/// The positions of the formulas, if none has a value. In a calculated sheet, one without a value
+/// has resulted in an empty text.
+fn unsaved_formulas(values: &Range<Data>, formulas: &Range<String>) -> Vec<(u32, u32)> {
+    let positions = Vec::from_iter(used_cells(formulas).map(|(at, _)| at));
+    let has_value = |at: &(u32, u32)| values.get_value(*at).is_some_and(|it| *it != Data::Empty);
+    if positions.iter().any(has_value) { Vec::new() } else { positions }
 }
 
 fn borrowed(value: &Data) -> DataRef<'_> {

@@ -2,9 +2,9 @@
 //!
 //! Its unpacked size is measured first, so that a zip bomb is rejected before it is loaded.
 
-use calamine::{Reader, Xlsx, XlsxError};
+use calamine::{Cell, DataRef, Reader, Xlsx, XlsxError};
 use headroom_document::limits;
-use headroom_import::{Progress, Sheet};
+use headroom_import::{Progress, Sheet, UNSAVED_FORMULA};
 use headroom_model::base::problem::Problem;
 
 use crate::measure::{measure, oversized, unreadable};
@@ -141,5 +141,14 @@ fn read_sheet(
         // Skipping a missing or damaged sheet would hide its VMs.
         Err(_) => return Err(unreadable()),
     };
-    build(builder, || cells.next_cell().map_err(|_| unreadable()), report_progress).map(Some)
+    let next_cell = || {
+        let cell = cells.next_cell_with_formula_metadata().map_err(|_| unreadable())?;
+        Ok(cell.map(|cell| match (cell.value, cell.formula) {
+            (DataRef::Empty, Some(_)) => {
+                Cell::new(cell.pos, DataRef::SharedString(UNSAVED_FORMULA))
+            }
+            (value, _) => Cell::new(cell.pos, value),
+        }))
+    };
+    build(builder, next_cell, report_progress).map(Some)
 }

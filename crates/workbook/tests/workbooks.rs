@@ -10,12 +10,12 @@
 mod leftovers;
 mod support;
 
-use headroom_import::{Content, DecodedInput, File, Options, Progress, decode_files};
+use headroom_import::{Content, DecodedInput, File, Opened, Options, Progress, decode_files};
 use headroom_output::import::open_each;
 use headroom_workbook::{read, read_with_progress};
 use support::{
-    V_DISK, V_HOST, V_INFO, import_workbook, part, row_texts, shared_strings, workbook,
-    workbook_parts, worksheet, zip_parts,
+    V_DISK, V_HOST, V_INFO, import_workbook, open_cell, open_document, open_table, part, row_texts,
+    shared_strings, workbook, workbook_parts, worksheet, zip_parts,
 };
 use test_support::wording;
 
@@ -376,4 +376,27 @@ fn size_limits_apply_to_parts_with_any_extension() {
     assert!(read_with("xl/media/image1.bmp", 2 << 20).is_ok());
     let problem = read_with("xl/worksheets/sheet2.dat", 33 << 20).unwrap_err();
     assert_eq!(problem.code.to_string(), "E3502");
+}
+
+#[test]
+fn a_formula_without_a_value_is_reported_only_where_it_is_read() {
+    let (unsaved, empty) = ("<c><f>A1</f><v/></c>", "<c t=\"str\"><f>A1</f><v></v></c>");
+    let is_reported =
+        |opened: Opened| opened.problems.iter().any(|it| it.action.contains("save it"));
+    for (row, expected) in [
+        ([unsaved; 4], true),
+        (["b", "2", unsaved, "7"], true),
+        (["b", "2", "8", unsaved], false),
+        (["Total", unsaved, unsaved, unsaved], false),
+        ([empty; 4], false),
+    ] {
+        let rows: &[&[&str]] =
+            &[&["VM", "vCPUs", "Memory (GiB)", "Budget"], &["a", "2", "4", "7"], &row];
+        assert_eq!(is_reported(import_workbook(&workbook(&[("s", rows)]))), expected, "{row:?}");
+    }
+    let row = |cells: [String; 3]| format!("<table:table-row>{}</table:table-row>", cells.concat());
+    let text = |cells: [&str; 3]| row(cells.map(|cell| open_cell("", cell)));
+    let formulas = row([0; 3].map(|_| "<table:table-cell table:formula=\"of:=1\"/>".to_owned()));
+    let rows = [text(["VM", "vCPUs", "Memory (GiB)"]), text(["a", "2", "4"]), formulas].concat();
+    assert!(is_reported(import_workbook(&open_document(&open_table("s", &rows)))));
 }

@@ -102,15 +102,10 @@ fn counts_vms(plan: &Plan) -> bool {
     headroom_assess::scheduler::effective(plan).scheduler.counts_vms()
 }
 
-/// The shares are measured on the same clusters in every run, because a few clusters decide them.
-fn fixed_seeds() -> std::ops::Range<u64> {
-    0..seeds(&[], 200).len() as u64
-}
-
 #[test]
 fn promises_hold_in_random_orders() {
-    let (mut counting_runs, mut weighing_runs, mut weighing_faults) = (0, 0, 0);
-    for seed in fixed_seeds() {
+    let mut runs = [0, 0];
+    for seed in seeds(&[], 200) {
         let (mut plan, random) = (ordinary_cluster(seed), &mut Random::new(seed + 1));
         let mut promised = all_promises(&plan);
         if promised.iter().all(counts_vms) {
@@ -118,24 +113,67 @@ fn promises_hold_in_random_orders() {
             promised.extend(all_promises(&plan));
         }
         for plan in promised {
-            let faults = (0..RANDOM_ORDERS).filter(|_| !recovers(&shuffled(&plan, random))).count();
-            if counts_vms(&plan) {
-                assert_eq!(faults, 0, "seed {seed}");
-                counting_runs += RANDOM_ORDERS;
-            } else {
-                assert!(Case::new(&plan).simulator.start_order_assumption().is_some());
-                weighing_runs += RANDOM_ORDERS;
-                weighing_faults += faults;
-            }
-            if faults > 0 {
-                println!("seed {seed}: {faults} orders fail with {:?}", plan.policy.scheduler);
-            }
+            assert!((0..RANDOM_ORDERS).all(|_| recovers(&shuffled(&plan, random))), "seed {seed}");
+            runs[usize::from(counts_vms(&plan))] += RANDOM_ORDERS;
         }
     }
-    println!(
-        "counting: 0 of {counting_runs} runs fail; weighing: {weighing_faults} of {weighing_runs}"
-    );
-    assert!(counting_runs >= 1_000 && 100 * weighing_faults <= weighing_runs);
+    assert!(runs.iter().all(|runs| *runs >= 1_000), "{runs:?}");
+}
+
+/// Up to five sizes of VMs with different ratios of memory to vCPUs, on hosts that may differ, 55% to
+/// 95% full after a failure, with a scheduler that weighs memory.
+fn varied_cluster(seed: u64) -> Plan {
+    let random = &mut Random::new(seed + 1).fork();
+    let mut plan =
+        Plan::empty("", [PlatformId::Proxmox, PlatformId::KvmPacemaker][seed as usize % 2]);
+    let mut weighing = plan.schedulers().to_vec();
+    weighing.retain(|mode| !mode.counts_vms() && *mode != Scheduler::Any);
+    plan.policy.scheduler = Some(weighing[random.below(weighing.len() as u64) as usize]);
+    let mut pick = |values: &[u64]| values[random.below(values.len() as u64) as usize];
+    let (hosts, gib) = (pick(&[3, 3, 4, 4, 5, 6, 8]), pick(&[128, 192, 256, 384, 512, 768]));
+    let cores = pick(&[16, 24, 32, 48, 64]) as u32;
+    let group = HostGroup::new("h1", Memory::from_gib(gib), cores);
+    plan.hosts = vec![HostGroup { count: hosts as u32, ..group }];
+    if pick(&[0, 1, 2, 3, 4]) == 0 {
+        let memory = Memory::from_gib(gib * pick(&[2, 3, 4]) / 2);
+        plan.hosts.push(HostGroup::new("new1", memory, pick(&[32, 64, 96]) as u32));
+    }
+    let total =
+        (plan.hosts.len() as u64 + hosts - 2) * gib * pick(&[55, 65, 70, 75, 80, 85, 90, 95]) / 100;
+    let sizes = pick(&[2, 3, 3, 4, 5]);
+    for index in 0..sizes {
+        let size = pick(if index == 0 { &[4, 4, 8] } else { &[2, 6, 8, 12, 16, 24, 32, 48, 64] });
+        let vcpus = (size / pick(&[2, 4, 4, 8])).clamp(1, 16) as u32;
+        let vm = VmGroup::new(
+            &format!("{}1", ["a", "b", "c", "d", "e"][index as usize]),
+            Memory::from_gib(size),
+            vcpus,
+        );
+        plan.vms.push(VmGroup { count: (total / sizes / size).clamp(1, 120) as u32, ..vm });
+    }
+    if pick(&[0, 1, 2, 3]) == 0 {
+        let vm = VmGroup::new("dc1", Memory::from_gib(pick(&[4, 8, 32])), 2);
+        plan.vms.push(VmGroup { count: 2, anti_affinity: Some("dc".to_owned()), ..vm });
+    }
+    plan
+}
+
+#[test]
+fn promises_of_schedulers_that_weigh_memory_hold_in_random_orders() {
+    let (mut passing, mut faults) = (0, Vec::new());
+    for seed in seeds(&[700, 745, 820, 877], 150) {
+        let (plan, random) = (varied_cluster(seed), &mut Random::new(seed + 1));
+        let promised = promises(&plan, &analyze(&plan));
+        passing += usize::from(!promised.is_empty());
+        for (index, plan) in promised.iter().enumerate() {
+            let failing = (0..RANDOM_ORDERS).filter(|_| !recovers(&shuffled(plan, random))).count();
+            faults.extend((failing > 0).then(|| {
+                format!("seed {seed}, promise {index}: {failing} {:?}", plan.policy.scheduler)
+            }));
+        }
+    }
+    println!("{passing} clusters pass");
+    assert!(passing > 0 && faults.is_empty(), "{faults:#?}");
 }
 
 /// The even spread of a cluster, if it recovers by name and by size, but does not pass.
@@ -194,7 +232,7 @@ fn crm_simulate_confirms_passes_and_worst_orders() {
         return;
     }
     let (mut passes, mut failures) = (0, 0);
-    for seed in (1..fixed_seeds().end / 2).step_by(2) {
+    for seed in (1..seeds(&[], 100).len() as u64).step_by(2) {
         let random = &mut Random::new(seed);
         for plan in all_promises(&ordinary_cluster(seed)) {
             let (plan, host) = (shuffled(&plan, random), random.below(plan.hosts.len() as u64));

@@ -169,13 +169,15 @@ prop_compose! {
         reserve in option::of(memories()),
         (fault_domain, site) in (option::of(names()), option::of(names())),
         state in select(vec![HostState::InService, HostState::Maintenance, HostState::Offline]),
-        (drives, price) in (option::of(any::<u32>()), option::of(any::<u32>())),
+        (drives, price, drives_down, ceph_monitor_down) in
+            (optional_u32(), optional_u32(), any::<bool>(), any::<bool>()),
         drive_size in option::of(disk_space()),
         (gpu_parts, processor, votes, ceph_monitor, failover_only, labels) in
             (optional_u32(), option::of(names()), optional_u32(), any::<Option<bool>>(), any::<bool>(), labels()),
     ) -> HostGroup {
         HostGroup { name, count, memory, cores, threads, clock, reserve, fault_domain, site, state,
-            drives, drive_size, price, gpu_parts, processor, votes, ceph_monitor, failover_only, labels }
+            drives, drive_size, price, gpu_parts, processor, votes, ceph_monitor, failover_only, labels,
+            drives_down, ceph_monitor_down }
     }
 }
 

@@ -173,6 +173,8 @@ impl Generator {
                 .map(|index| ["AMD EPYC 7302", "Intel Xeon Gold 6230"][index as usize].to_owned()),
             votes: self.maybe(3, &[1, 2]),
             ceph_monitor: None,
+            ceph_monitor_down: false,
+            drives_down: false,
             failover_only: false,
             labels: Vec::new(),
         }

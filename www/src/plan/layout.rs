@@ -202,6 +202,8 @@ fn applies(field: Field, plan: &Plan) -> bool {
         "hosts[].votes" => facts.uses_corosync || plan.control_plane().is_some(),
         "policy.controlPlaneNodes"
         | "policy.controlPlaneNodesElsewhere"
+        | "policy.fencingMinHealthy"
+        | "policy.fencingMaxUnhealthy"
         | "policy.memoryRequestPercent" => plan.is_kubevirt(),
         "hosts[].failoverOnly" => facts.move_tool == MoveTool::PowerCli,
         "vms[].ownerPriorities" | "vms[].failback" | "vms[].bindMount" => {
@@ -212,7 +214,10 @@ fn applies(field: Field, plan: &Plan) -> bool {
         "vms[].needsCertificates" => plan.platform.is_windows(),
         "vms[].connectedDevices" => facts.move_tool == MoveTool::PowerCli,
         "vms[].manualShutdown" => facts.move_tool == MoveTool::Xe,
-        "storage.spaceHosts" | "storage.degradedVolumes" => has_kind(StorageKind::is_on_hosts),
+        "storage.spaceHosts" | "hosts[].drivesDown" => has_kind(StorageKind::is_on_hosts),
+        "storage.degradedVolumes" => {
+            has_kind(StorageKind::is_on_hosts) || !plan.storage.degraded_volumes.is_empty()
+        }
         path if path.starts_with("vms[].limitedBy.") => {
             vm.is_some_and(|vm| !vm.storage_hosts.is_empty())
         }
@@ -223,7 +228,9 @@ fn applies(field: Field, plan: &Plan) -> bool {
         "vms[].processorCompatibility" => plan.policy.processor_compatibility == Some(false),
         "storage.mirrored" => has_kind(|kind| kind == StorageKind::External),
         "storage.hostRebuildSpace" => has_kind(|kind| kind == StorageKind::StorageSpacesDirect),
-        "hosts[].cephMonitor" | "storage.tieBreaker" => has_kind(|kind| kind == StorageKind::Ceph),
+        "hosts[].cephMonitor" | "hosts[].cephMonitorDown" | "storage.tieBreaker" => {
+            has_kind(|kind| kind == StorageKind::Ceph)
+        }
         "vms[].antiAffinityBy" => vm.is_some_and(|vm| vm.anti_affinity.is_some()),
         "vms[].affinityBy" => vm.is_some_and(|vm| vm.affinity.is_some()),
         path if DYNAMIC_MEMORY.contains(&path) => vm.is_some_and(is_dynamic),

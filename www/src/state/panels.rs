@@ -106,6 +106,8 @@ pub static PANELS: [Panel; 10] = [
         on_demand: &[
             "policy.memoryOvercommitPercent",
             "policy.memoryRequestPercent",
+            "policy.fencingMinHealthy",
+            "policy.fencingMaxUnhealthy",
             "policy.dynamicMemory",
             "policy.vmOverheadMib",
             "policy.countStopped",

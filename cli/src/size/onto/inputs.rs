@@ -38,7 +38,8 @@ impl Inputs {
         if !arguments.files.is_empty() {
             let expects_vms = !arguments.options.has("totals")
                 && arguments.onto.iter().any(|onto| onto != Path::new(SAME));
-            let (required, accepted) = (arguments.require, &arguments.requirement.accept);
+            let (required, accepted) =
+                (arguments.require, &arguments.requirement.accepted_checks());
             let query = Query { expects_vms, required, accepted, ..Query::default() };
             let input = query
                 .find(&arguments.files, &overrides)?

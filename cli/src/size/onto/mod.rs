@@ -228,7 +228,7 @@ fn requirement(arguments: &Arguments, choice: &Choice) -> Option<Message> {
         overview.plan(),
         overview.assessment(),
         failures,
-        &arguments.requirement.accept,
+        &arguments.requirement.accepted_checks(),
     );
     let unchecked = choice.option.unchecked.join(" ");
     let unchecked = (!unchecked.is_empty()).then(|| {

@@ -25,7 +25,10 @@ pub(super) fn apply(plan: &mut Plan, cluster: &Cluster, moves: &[Move]) {
             Preparation::DisconnectDevice => devices::disconnect_devices(plan, &groups),
             Preparation::ShareMount => devices::share_mounts(plan, &groups),
             Preparation::CopyCertificates => devices::copy_certificates(plan),
-            Preparation::CheckCpu | Preparation::DeleteSnapshots | Preparation::UpdateTarget => {}
+            Preparation::CheckCpu(_)
+            | Preparation::CheckCpuMode(_)
+            | Preparation::DeleteSnapshots
+            | Preparation::UpdateTarget => {}
         }
     }
 }

@@ -102,6 +102,25 @@ impl WhatIf {
         all
     }
 
+    /// The prerequisites that go beyond the changes. The moves and starts that empty or replace a host are
+    /// part of its departure, unless the changes also add demand that could have caused them.
+    pub fn further_prerequisites(&self) -> Vec<Prerequisite> {
+        use Prerequisite::{
+            Ban, Move, RelocateStopped, RelocateTemplates, ShutDownController, Start,
+        };
+        let request = &self.request;
+        let only_departs = !(request.leaving.is_empty() && request.failed.is_empty())
+            && request.new_vms == 0
+            && request.resizes.iter().all(|(_, relieves)| *relieves);
+        let mut all = self.prerequisites();
+        all.retain(|prerequisite| match prerequisite {
+            Move(_) | Start(_) | Ban(_) => !only_departs,
+            RelocateStopped(_) | RelocateTemplates(_) | ShutDownController => false,
+            _ => true,
+        });
+        all
+    }
+
     /// Whether Pacemaker starts the waiting VMs by itself, once the moves have freed capacity.
     pub fn starts_after_moves(&self) -> bool {
         self.plan.pacemaker_configuration().is_some()

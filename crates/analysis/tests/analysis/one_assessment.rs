@@ -41,7 +41,7 @@ fn fails_only_by_order(assessment: &headroom_assess::assess::Assessment) -> bool
     let (simulator, cluster) = (&assessment.simulator, &assessment.cluster);
     let recovers =
         |host| simulator.predict(cluster, assessment.assumed_placement(), &[host]).succeeds();
-    simulator.start_order_assumption().is_some() && cluster.hosts_in_service().all(recovers)
+    simulator.assumes_start_order() && cluster.hosts_in_service().all(recovers)
 }
 
 fn steps<T>(work: impl FnOnce() -> T) -> u64 {

@@ -3,6 +3,7 @@
 //! Each search starts with a short effort, and gets the full one only if that leaves the status
 //! undecided. Every output and every trial of a search uses this rule, so they agree on the status.
 
+use super::checks::SummaryStatus;
 use headroom_model::base::problem::Problem;
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
@@ -56,15 +57,20 @@ pub fn assess_intermediate(plan: &Plan, effort: Effort) -> Result<Assessment, Ve
 }
 
 impl Assessment {
-    /// Lets a job accept the hosts that may not belong to the cluster, if no check depends on them.
+    /// Tests whether a check depends on the hosts that may not belong to the cluster. If none does, a
+    /// job can accept them, and those that only differ from the others are no concern.
     pub(super) fn test_without_questioned_hosts(&mut self, plan: &Plan, effort: Effort) {
         let without = questioned_hosts::remove(plan).and_then(|plan| assess(&plan, effort).ok());
-        let is_known = |check: &Check| {
-            !check.is_serious
-                && check.can_be_accepted()
-                && !self.summary().state(check.kind).is_acceptable()
-        };
-        if without.is_some_and(|assessment| assessment.summary().concerns().all(is_known)) {
+        let Some(without) = without.map(|assessment| assessment.summary()) else { return };
+        let own = self.summary();
+        let is_shared = |check: &Check| !own.state(check.kind).is_acceptable();
+        let is_same = |check: &Check| own.state(check.kind) == check.state;
+        if own.status == SummaryStatus::NotSafe || without.concerns().all(is_same) {
+            self.findings.dismiss_differing_hosts();
+        }
+        let is_known =
+            |check: &Check| !check.is_serious && check.can_be_accepted() && is_shared(check);
+        if without.concerns().all(is_known) {
             self.findings.excuse_questioned_hosts();
         }
     }

@@ -53,9 +53,11 @@ pub fn preparations(
     let has_snapshot = has(|limits| limits.local_snapshot);
     let has_tpm = has(|limits| limits.needs_certificates);
     let has_device = has(|limits| !limits.connected_devices.is_empty());
+    let (fit, mode) = (cluster.cpu_fit(vm, from, to), cluster.cpu_mode());
     let steps = [
         (Preparation::EjectImage, member.has_local_image),
-        (Preparation::CheckCpu, cluster.cpu_fit(vm, from, to) == CpuFit::NeedsCheck),
+        (Preparation::CheckCpu(mode), fit == CpuFit::NeedsCheck),
+        (Preparation::CheckCpuMode(mode), fit == CpuFit::NeedsMode),
         (Preparation::DeleteSnapshots, member.moves_running && has_snapshot),
         (Preparation::UpdateTarget, member.moves_running && cluster.has_older_software(to, from)),
         (Preparation::CopyCertificates, !member.is_stopped && has_tpm),

@@ -9,7 +9,8 @@
 //! Invariant: a recovery counts as successful only if it succeeds in every model.
 
 mod orders;
-mod sample;
+mod starts;
+mod weighing;
 
 use std::cell::OnceCell;
 

@@ -13,6 +13,7 @@
 
 mod bound;
 mod counted;
+mod leveling;
 mod peak_bound;
 mod rules;
 mod usage;
@@ -27,6 +28,7 @@ use super::bound::Condition;
 use super::layout::Layout;
 use super::prediction::{Prediction, VmHost};
 use super::topsis::Pair;
+pub(super) use leveling::Leveling;
 use rules::Rules;
 use usage::{Loads, Usage};
 

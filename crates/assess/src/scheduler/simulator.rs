@@ -270,22 +270,12 @@ impl Simulator {
         self.takes_worst_order() || has_order && self.orders.len() > 1
     }
 
-    /// Whether the restart check covers every start order, and not only the sample. Added VMs of one
-    /// size leave a known order known.
+    /// Whether the restart check constructs the worst start order of a scheduler that counts VMs.
+    /// Added VMs of one size leave a known order known.
     pub fn takes_worst_order(&self) -> bool {
         self.counts_vms()
             && self.pacemaker.is_none()
             && (self.known_turns == 0 || self.orders.len() > 1)
-    }
-
-    /// What stands in for a start order that the plan does not specify, as a noun phrase.
-    pub fn start_order_assumption(&self) -> Option<&'static str> {
-        let phrase = if self.takes_worst_order() {
-            "the worst start order"
-        } else {
-            "the worst of several start orders"
-        };
-        self.assumes_start_order().then_some(phrase)
     }
 
     /// Whether an ID or the imported configuration specifies when the scheduler takes this VM.

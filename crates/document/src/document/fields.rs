@@ -217,6 +217,14 @@ pub struct Host {
     /// specifies it, the others have none.
     #[cfg_attr(feature = "schema", schemars(extend("since5" = true)))]
     pub ceph_monitor: Option<bool>,
+    /// Whether that monitor is down. It still counts toward the majority that the others need.
+    #[cfg_attr(feature = "schema", schemars(extend("since11" = true)))]
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub ceph_monitor_down: bool,
+    /// Whether a data drive is down, and its copies have not been rebuilt. The host's copy then counts as missing.
+    #[cfg_attr(feature = "schema", schemars(extend("since11" = true)))]
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub drives_down: bool,
     /// Whether it is a dedicated failover host, which takes VMs only when HA restarts them.
     #[cfg_attr(feature = "schema", schemars(extend("since5" = true)))]
     #[serde(default, skip_serializing_if = "is_default")]
@@ -562,6 +570,12 @@ pub struct Policy {
     /// GPUs on KVM. A documented limit still fails its check. Default: no.
     #[cfg_attr(feature = "schema", schemars(extend("since11" = true)))]
     pub support_confirmed: Option<bool>,
+    /// The hosts that must be up for KubeVirt's node health check to fence the others. Default: no limit.
+    #[cfg_attr(feature = "schema", schemars(extend("since11" = true)))]
+    pub fencing_min_healthy: Option<Whole>,
+    /// The most hosts that may be down for it to fence them. Default: no limit.
+    #[cfg_attr(feature = "schema", schemars(extend("since11" = true)))]
+    pub fencing_max_unhealthy: Option<Whole>,
 }
 
 /// Maintenance, failure rates and restart times.

@@ -9,6 +9,7 @@
 //! plan, and then all references are updated. A new field that contains a name must be added to
 //! [`anonymized`] or to `references`, because any other field is copied unchanged.
 
+use headroom_model::edit::planned;
 use std::collections::{BTreeMap, BTreeSet};
 
 use headroom_model::base::Interner;
@@ -107,6 +108,8 @@ pub fn anonymized_with_prefix(plan: &Plan, vm_prefix: &str) -> Plan {
         hosts.rename(note.hosts.iter_mut());
     }
     hosts.rename(result.software_ages.iter_mut().flat_map(|age| &mut age.hosts));
+    result.edited_hosts = planned::hosts(plan).into_iter().map(str::to_owned).collect();
+    hosts.rename(result.edited_hosts.iter_mut());
     remove_free_text(&mut result);
     result
 }
@@ -133,7 +136,7 @@ pub(super) fn remove_free_text(plan: &mut Plan) {
         note.clear_text();
     }
     private::remove(plan);
-    (plan.edited_hosts, plan.edited_vms) = Default::default();
+    plan.edited_vms.clear();
 }
 
 /// Clears the ids, which may contain names, unless they are numeric Proxmox VE ids such as

@@ -105,6 +105,7 @@ pub fn without_names(plan: &Plan) -> Plan {
         reduced.import_notes.push(note);
     }
     references::clear_subjects(&mut reduced);
+    reduced.edited_hosts.clear();
     remove_free_text(&mut reduced);
     reduced
 }

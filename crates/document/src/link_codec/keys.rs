@@ -301,4 +301,8 @@ pub const KEYS: &[&str] = &[
     "mirrored",
     "hostRebuildSpace",
     "supportConfirmed",
+    "cephMonitorDown",
+    "drivesDown",
+    "fencingMinHealthy",
+    "fencingMaxUnhealthy",
 ];

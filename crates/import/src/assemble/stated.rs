@@ -143,6 +143,9 @@ pub(super) fn describe(
     }
     fields.extend((plan.is_kubevirt() && stated.has_vms).then_some("policy.memoryRequestPercent"));
     let lists_kubevirt_vms = plan.is_kubevirt() && stated.has_vms;
+    if lists_kubevirt_vms && plan.import_notes.contains(&ImportNote::read(CheckKind::Ha)) {
+        fields.push("policy.fencingMinHealthy policy.fencingMaxUnhealthy");
+    }
     // The user may have entered possible owners for a constraint that was not imported.
     let mut open_notes = plan.import_notes.iter().filter(|note| note.result != NoteResult::Read);
     if lists_kubevirt_vms && open_notes.all(|note| note.check != CheckKind::Rules) {

@@ -6,6 +6,7 @@
 //!
 //! Invariant: a note that is not understood removes no doubt.
 
+use crate::cells::differing_hosts::{self, UsualCells};
 use std::collections::BTreeMap;
 
 use headroom_model::base::Lookup;
@@ -63,6 +64,7 @@ pub(crate) fn read(entry: &Entry<'_>) -> HostNotes {
             && !is_amount(cell)
         {
             notes.remarks.push((index, cell.to_owned()));
+            notes.telling.extend(differing_hosts::telling(header, index));
         }
     }
     notes
@@ -112,6 +114,11 @@ impl Inventory {
                 }
             }
         }
+        for inquiry in std::mem::take(&mut self.unread_states) {
+            if busy_hosts.is_empty() {
+                self.ask(&inquiry, options);
+            }
+        }
         for inquiry in std::mem::take(&mut self.possible_totals) {
             if !runs_vms(&inquiry.name) {
                 self.answer(&inquiry, options);
@@ -127,10 +134,12 @@ impl Inventory {
             host.host.state == HostState::InService && !runs_vms(&host.host.name)
         };
         let notes_are_rare = is_rare(&self.hosts, |host| !host.notes.text.is_empty());
-        let (mut noted, mut trailing) = (Vec::new(), Vec::new());
+        let (mut noted, mut differing, mut trailing) = (Vec::new(), Vec::new(), Vec::new());
         for table in self.hosts.chunk_by(|a, b| a.table_number == b.table_number) {
             let first_trailing = first_trailing_row(table).unwrap_or(table.len());
             let mut remarks = remarks_of_odd_hosts(table);
+            let has_vms = |host: &&HostRecord| runs_vms(&host.host.name);
+            let usual = UsualCells::new(table.iter().filter(has_vms));
             for (position, host) in table.iter().enumerate().filter(|(_, host)| is_idle(host)) {
                 let stands_out = notes_are_rare && !busy_hosts.is_empty();
                 let remarks = remarks.swap_remove(&position).unwrap_or_default();
@@ -138,10 +147,14 @@ impl Inventory {
                 if notes.is_empty() && position >= first_trailing && !host.notes.is_described {
                     trailing.push(host.host.name.clone());
                 }
+                if notes.is_empty() {
+                    differing.extend(self.doubtful_notes(host, false, &usual.differences(host)));
+                }
                 noted.extend(notes);
             }
         }
-        self.ask_about_notes(noted, options);
+        self.ask_about_notes(noted, options, unusual_notes);
+        self.ask_about_notes(differing, options, differing_hosts::inquiry);
         if !trailing.is_empty() {
             let cause = format!(
                 "{} the numbered hosts without matching their names: {}. Each such row is counted as a host.",
@@ -188,7 +201,12 @@ impl Inventory {
 
     /// Asks one question for each column and cluster. Its import note names the hosts, so that the
     /// cluster can be tested without them.
-    fn ask_about_notes(&mut self, notes: Vec<DoubtfulNote>, options: &Options) {
+    fn ask_about_notes(
+        &mut self,
+        notes: Vec<DoubtfulNote>,
+        options: &Options,
+        inquiry: fn(&ColumnPlace, &str) -> Inquiry,
+    ) {
         const MAX_NAMED_HOSTS: u32 = 100;
         let mut groups: BTreeMap<_, Vec<&DoubtfulNote>> = BTreeMap::new();
         for note in &notes {
@@ -197,19 +215,8 @@ impl Inventory {
         }
         for group in groups.values() {
             let Some(DoubtfulNote { place, .. }) = group.first() else { continue };
-            let cause = format!(
-                "These hosts are counted as in service, but may not be, because they have an \
-                 unusual note and no VMs: {}. {}",
-                list_names(&Vec::from_iter(group.iter().map(|note| note.label.as_str()))),
-                place.see_column()
-            );
-            let inquiry = Inquiry {
-                name: place.name.clone(),
-                subject: Subject::Hosts,
-                code: code::DOUBTFUL_HOST,
-                cause,
-                correction: "If such a row is not a host of the cluster, remove it.",
-            };
+            let hosts = list_names(&Vec::from_iter(group.iter().map(|note| note.label.as_str())));
+            let inquiry = inquiry(place, &hosts);
             let Some(warning) = self.open_question(&inquiry, options) else { continue };
             let (mark, mut names) = (self.problems.mark(), Vec::new());
             for DoubtfulNote { origin, count, .. } in group {
@@ -219,6 +226,21 @@ impl Inventory {
             }
             self.problems.attribute_to_names(mark, PlanPart::Hosts, &names);
         }
+    }
+}
+
+/// The question about these hosts, which have a note that the others lack.
+fn unusual_notes(place: &ColumnPlace, hosts: &str) -> Inquiry {
+    Inquiry {
+        name: place.name.clone(),
+        subject: Subject::Hosts,
+        code: code::DOUBTFUL_HOST,
+        cause: format!(
+            "These hosts are counted as in service, but may not be, because they have an unusual \
+             note and no VMs: {hosts}. {}",
+            place.see_column()
+        ),
+        correction: "If such a row is not a host of the cluster, remove it.",
     }
 }
 

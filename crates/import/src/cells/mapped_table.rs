@@ -280,6 +280,11 @@ impl<'a> MappedTable<'a> {
         attributes.map(|mapped| mapped.index).collect()
     }
 
+    /// The indexes of the columns that have a meaning.
+    pub(crate) fn read_columns(&self) -> impl Iterator<Item = usize> {
+        self.columns.iter().map(|mapped| mapped.index)
+    }
+
     /// The non-blank rows.
     pub(crate) fn entries(&self) -> impl Iterator<Item = Entry<'_>> {
         let rows = self.rows.iter().filter(|row| !row.is_blank());

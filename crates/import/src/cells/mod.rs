@@ -1,6 +1,8 @@
 //! Accesses cells by the meaning of their column, and parses one row into a record.
 
 pub(crate) mod cpu_load;
+pub(crate) mod differing_hosts;
+pub(crate) mod formulas;
 pub(crate) mod group_totals;
 pub(crate) mod host_memory;
 pub(crate) mod host_notes;

@@ -81,24 +81,44 @@ pub(crate) fn parse_bordered(text: &str) -> Option<BorderedTables> {
         // Jira separates header cells with `||`.
         let line = if line.starts_with("||") { line.replace("||", "|") } else { line.to_owned() };
         let cells = line.trim_matches(delimiter).split(delimiter);
-        let cells = cells.map(|cell| without_markup(cell.trim()));
+        let cells = Vec::from_iter(cells.map(|cell| without_markup(cell.trim())));
         let is_border = |cell: &str| cell.chars().all(|c| matches!(c, '-' | ':' | '=' | '─' | '═'));
         // Skip the row of dashes below a Markdown header.
-        if cells.clone().all(|cell| !cell.is_empty() && is_border(cell)) {
+        if cells.iter().all(|cell| !cell.is_empty() && is_border(cell)) {
             continue;
         }
-        cells.for_each(|cell| sheet.push(cell));
+        cells.iter().for_each(|cell| sheet.push(cell));
         sheet.end_row(number);
     }
     let has_columns = sheet.rows().any(|row| row.cells().count() > 1);
     (has_columns && sheet.row_count() > 1).then_some(BorderedTables { sheet, is_mostly_prose })
 }
 
-/// Removes Markdown's bold, code and link markup from a cell.
-fn without_markup(cell: &str) -> &str {
-    let cell = cell.trim_matches(['*', '`']);
+/// Removes Markdown's emphasis, code and link markup from a cell. An asterisk that multiplies stays.
+fn without_markup(cell: &str) -> String {
+    let mut text = cell.replace("**", "").replace('`', "");
+    for mark in ["*", "__", "_"] {
+        while let Some((start, end)) = find_emphasis(&text, mark) {
+            text.replace_range(end..end + mark.len(), "");
+            text.replace_range(start..start + mark.len(), "");
+        }
+    }
+    let cell = text.trim_matches('*');
     let link = cell.strip_prefix('[').and_then(|cell| cell.strip_suffix(')'));
-    link.and_then(|link| link.split_once("](")).map_or(cell, |(text, _)| text)
+    link.and_then(|link| link.split_once("](")).map_or(cell, |(text, _)| text).to_owned()
+}
+
+/// The positions of the first pair of marks of which one starts a word, and the other ends one.
+fn find_emphasis(text: &str, mark: &str) -> Option<(usize, usize)> {
+    let sides =
+        |at: usize| (text[..at].chars().next_back(), text[at + mark.len()..].chars().next());
+    let is_edge = |outer: Option<char>, inner: Option<char>| {
+        outer.is_none_or(|c| " (),".contains(c)) && inner.is_some_and(|c| c != ' ')
+    };
+    let mut marks = text.match_indices(mark).map(|(at, _)| (at, sides(at)));
+    let (start, _) = marks.find(|(_, (before, after))| is_edge(*before, *after))?;
+    let (end, _) = marks.find(|(_, (before, after))| is_edge(*after, *before))?;
+    Some((start, end))
 }
 
 /// Converts MediaWiki tables to lines of `|`-separated cells. Returns `None` if the text has none.

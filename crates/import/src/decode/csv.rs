@@ -7,9 +7,11 @@ use csv_core::{ReadFieldResult, ReaderBuilder};
 use headroom_document::limits;
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::counted;
 
 use crate::decode::sheet::Sheet;
 use crate::report::refusal;
+use crate::values::is_amount;
 
 /// Parses delimited text. Returns its rows, including blank ones, and the detected separator.
 pub fn read(text: &str) -> Result<(Sheet, char), Problem> {
@@ -17,17 +19,17 @@ pub fn read(text: &str) -> Result<(Sheet, char), Problem> {
     read_with(text, separator, &mut |_| {}).map(|(sheet, _)| (sheet, separator))
 }
 
-/// Parses a text with a known separator. Also returns a warning if text follows the closing quote of a cell.
+/// Parses a text with a known separator. Also returns the warnings about misplaced quotes.
 /// After each row, `on_progress` receives the number of bytes read.
 pub(crate) fn read_with(
     text: &str,
     separator: char,
     on_progress: &mut dyn FnMut(u64),
-) -> Result<(Sheet, Option<Problem>), Problem> {
+) -> Result<(Sheet, Vec<Problem>), Problem> {
     let mut reader = ReaderBuilder::new().delimiter(separator as u8).build();
-    let (mut sheet, mut warning) = (Sheet::default(), None);
+    let (mut sheet, mut warning, mut swallowed) = (Sheet::default(), None, None);
     let mut buffer = vec![0; text.len() + 1];
-    let (mut rest, mut line, mut row_line) = (text, 1, 1);
+    let (mut rest, mut row_start, mut line, mut row_line) = (text, text, 1, 1);
     while !rest.is_empty() || sheet.cells_in_row() > 0 {
         let is_blank = sheet.cells_in_row() == 0 && rest.starts_with(['\r', '\n']);
         let (result, read, written) = if is_blank {
@@ -51,15 +53,40 @@ pub(crate) fn read_with(
             }
             continue;
         }
+        if line > row_line && swallowed.is_none() {
+            let row = &row_start[..row_start.len() - rest.len()];
+            swallowed = swallowed_rows(row, separator, sheet.cells_in_row(), row_line);
+        }
         sheet.end_row(row_line);
         if sheet.row_count() > limits::ROWS {
             return Err(too_many_rows());
         }
         rest = rest.strip_prefix('\n').filter(|_| source.ends_with('\r')).unwrap_or(rest);
-        (line, row_line) = (line + 1, line + 1);
+        (row_start, line, row_line) = (rest, line + 1, line + 1);
         on_progress((text.len() - rest.len()) as u64);
     }
-    Ok((sheet, warning))
+    Ok((sheet, warning.into_iter().chain(swallowed).collect()))
+}
+
+/// The warning for a row of several lines, if a later one would be a row with as many cells and an
+/// amount. Two stray quotes then probably enclose it.
+fn swallowed_rows(row: &str, separator: char, cells: usize, line: usize) -> Option<Problem> {
+    let is_row = |line: &&str| {
+        let fields = line.split(separator).map(str::trim);
+        cells > 1 && fields.clone().count() == cells && fields.clone().any(is_amount)
+    };
+    let rows = row.lines().skip(1).filter(is_row).count() as u64;
+    (rows > 0).then(|| {
+        Problem::warning(
+            code::INCOMPLETE,
+            Place::Row(line),
+            format!(
+                "A quoted cell on line {line} includes {} of the table, so rows may be missing.",
+                counted(rows, "line that looks like a row", "lines that look like rows")
+            ),
+            "Remove the stray quotes, or the line breaks in that cell.",
+        )
+    })
 }
 
 /// Compares a quoted cell with its `source`. Text after the closing quote is a warning. In a cell of several lines

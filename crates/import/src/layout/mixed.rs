@@ -37,8 +37,11 @@ pub(crate) fn classify_tables<'a>(
     problems: &mut Problems,
 ) -> Vec<Table<'a>> {
     let host_names: Interner<String> = tables.iter().flat_map(Table::own_host_names).collect();
-    for table in &mut tables {
-        if let Some(index) = table.product_column(&host_names) {
+    let products = Vec::from_iter(tables.iter().map(|table| {
+        table.product_column(&host_names).or_else(|| table.hypervisor_beside_names(&tables))
+    }));
+    for (table, product) in tables.iter_mut().zip(products) {
+        if let Some(index) = product {
             table.header = table.header.ignoring_column(index);
         }
         if table.has_vendor_format() {
@@ -339,6 +342,31 @@ impl Table<'_> {
         let rows = self.rows.iter().filter(|_| is_only_name);
         let names = Interner::from_iter(rows.map(|row| row.cell(index).trim().to_lowercase()));
         if names.len() == self.rows.len() { names } else { Interner::default() }
+    }
+
+    /// Finds a column “Hypervisor” beside another one that names each host. It has their software,
+    /// unless its cells are numbered like hosts or another of the `tables` lists one.
+    fn hypervisor_beside_names(&self, tables: &[Table<'_>]) -> Option<usize> {
+        let is_hypervisor = |header: &ColumnHeader| {
+            header.matches(HOST_NAMES) && header.has_part(platform::HYPERVISOR)
+        };
+        let index = *self.header.indexes_where(is_hypervisor).first()?;
+        let others = self.header.ignoring_column(index);
+        let names = others.find_phrase(HOST_NAMES)?;
+        let values = |at| Interner::from_iter(self.rows.iter().map(move |row| row.cell(at).trim()));
+        let is_listed = |cell: &str| {
+            let others = tables.iter().filter(|other| !std::ptr::eq(*other, self));
+            let mut rows = others.flat_map(|other| &other.rows);
+            rows.any(|row| row.cells().take(2).any(|other| other.trim().eq_ignore_ascii_case(cell)))
+        };
+        let may_be_host = |cell: &&str| {
+            let is_numbered = !cell.contains(' ') && cell.contains(|c: char| c.is_ascii_digit());
+            cell.contains(char::is_alphabetic) && (is_numbered || is_listed(cell))
+        };
+        let lists_hosts = !self.has_vendor_format()
+            && others.recognize() == Recognized::As(RowKind::Hosts)
+            && values(names).len() == self.rows.len();
+        (lists_hosts && !values(index).iter().all(may_be_host)).then_some(index)
     }
 
     /// Finds a host column that contains product names (“VMware ESXi 8.0.2”) or yes/no values

@@ -35,7 +35,11 @@ pub(crate) const HYPERVISOR: &str = "hypervis ipervis";
 /// Whether a column may name the hypervisor. Generic headers such as “Version” count only in host
 /// tables.
 pub(crate) fn is_platform_column(header: &ColumnHeader, are_hosts: bool) -> bool {
-    header.has_part(HYPERVISOR) || are_hosts && header.has_part(HEADER_PARTS)
+    header.has_part(HYPERVISOR) || are_hosts && names_system(header)
+}
+
+fn names_system(header: &ColumnHeader) -> bool {
+    header.key == "os" || header.has_part(HEADER_PARTS)
 }
 
 impl HostPlatform {
@@ -162,8 +166,7 @@ pub(crate) fn is_vsphere(platform: PlatformId) -> bool {
 /// The column and the text of the first cell that names another vendor than those before it. Such
 /// hosts cannot be one cluster.
 pub(crate) fn second_vendor<'a>(table: &Table<'a>) -> Option<(usize, &'a str)> {
-    let indexes =
-        table.header.indexes_where(|header| header.key == "os" || header.has_part(HEADER_PARTS));
+    let indexes = table.header.indexes_where(names_system);
     let cells = table.rows.iter().flat_map(|row| indexes.iter().map(|&at| (at, row.cell(at))));
     let mut cells = cells.filter(|(_, cell)| vendor(cell).is_some());
     let first = vendor(cells.next()?.1);

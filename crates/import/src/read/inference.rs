@@ -3,37 +3,28 @@
 //! Throughout this module, `mapping` pairs the meaning of each mapped column with its index.
 //!
 //! [`map_columns`] runs first. For a host table,
-//! [`map_extra_host_columns`] then finds more columns by their values. The warnings come last,
-//! because some depend on which columns remain unmapped.
+//! [`map_extra_host_columns`] then finds more columns by their values.
 //!
 //! Keyword lists are separated by spaces. `has_part` matches a fragment of a header, and
 //! `is_one_of` the whole header.
-
-use std::collections::BTreeSet;
 
 use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::sorting::sort_by_key;
-use headroom_model::model::HostState;
 use headroom_model::units::excerpt;
 
-use crate::decode::sheet::Row;
+use super::cluster_columns;
 use crate::headers::column_header::{ColumnHeader, compact};
 use crate::headers::columns::Column;
 use crate::headers::extra_columns::HA_KEYS;
 use crate::headers::header_row::RowKind;
 use crate::headers::hints::{GPU, PRICE};
 use crate::headers::meaning::Meaning;
-use crate::headers::vocabulary::MAINTENANCE;
-use crate::inventory::{AmbiguousColumn, short_name};
-use crate::layout::captions::parse_cluster_name;
-use crate::layout::platform;
+use crate::inventory::short_name;
 use crate::layout::size_tables::host_count_column;
 use crate::layout::split::Table;
 use crate::problems::Problems;
-use crate::readings::{ColumnPlace, Inquiry, Subject};
-use crate::report::list_names;
 use crate::values::{self, ha, states, vm_ids};
 
 /// Maps additional state, cluster, note and reserve columns of a host table. Returns the state columns
@@ -45,7 +36,7 @@ pub(crate) fn map_extra_host_columns(
     // The order matters, because each search that takes `mapping` sees the earlier results.
     mapping.extend(table.header.extra_state_columns(mapping));
     map_out_of_service_notes(table, mapping);
-    mapping.extend(find_cluster_column(table, mapping).map(|index| (Column::Cluster, index)));
+    mapping.extend(cluster_columns::find(table, mapping).map(|index| (Column::Cluster, index)));
     mapping.extend(table.header.note_columns());
     remap_usable_memory(table, mapping);
     mapping.extend(find_reserve_column(table, mapping).map(|index| (Column::Reserve, index)));
@@ -70,65 +61,6 @@ fn remap_usable_memory(table: &Table<'_>, mapping: &mut Vec<(Column, usize)>) {
         mapping.retain(|(_, index)| !usable.contains(index));
         mapping.extend(usable.into_iter().map(|index| (Column::UsableMemory, index)));
     }
-}
-
-/// Finds the rejected yes/no columns whose values are exactly two unrecognized words.
-pub(crate) fn find_unrecognized_flags(
-    table: &Table<'_>,
-    mapping: &[(Column, usize)],
-    rejected: &[(Column, usize)],
-) -> Vec<AmbiguousColumn> {
-    /// Longer words are names, such as that of a host's administrator.
-    const MAX_WORD_CHARS: usize = 6;
-    let cells = |index: usize| table.rows.iter().map(move |row| row.cell(index).trim());
-    let is_word = |cell: &str| {
-        cell.chars().all(char::is_alphabetic) && cell.chars().count() <= MAX_WORD_CHARS
-    };
-    let flag_columns = rejected.iter().filter(|(column, index)| {
-        let words: Interner<&str> = cells(*index).collect();
-        let is_flag = matches!(column, Column::Maintenance | Column::Enabled | Column::Live);
-        is_flag && words.len() == 2 && words.into_iter().all(is_word)
-    });
-    let describe = |&(_, index): &(Column, usize)| {
-        let first = table.first_value(index);
-        let place = table.place(index);
-        let cause = format!(
-            "The column “{}” is ignored, because its values are not recognized. It may mark some \
-             hosts as out of service. {}",
-            excerpt(&place.name),
-            place.see_cell(first)
-        );
-        AmbiguousColumn {
-            inquiry: about_hosts(place, cause, "If it does, use yes or no in this column."),
-            hosts: partition_hosts(table, mapping, &|row| row.cell(index).trim() == first),
-        }
-    };
-    flag_columns.map(describe).collect()
-}
-
-/// The question whether a column shows that some rows are no hosts in service.
-fn about_hosts(place: ColumnPlace, cause: String, correction: &'static str) -> Inquiry {
-    Inquiry {
-        name: place.name,
-        subject: Subject::Hosts,
-        code: code::DOUBTFUL_HOST,
-        cause,
-        correction,
-    }
-}
-
-/// The names of the hosts whose rows satisfy `predicate`, and the names of the others.
-fn partition_hosts(
-    table: &Table<'_>,
-    mapping: &[(Column, usize)],
-    predicate: &dyn Fn(&Row<'_>) -> bool,
-) -> [Vec<String>; 2] {
-    let name_column = mapping.iter().find(|(column, _)| *column == Column::Name);
-    [true, false].map(|wanted| {
-        let rows = table.rows.iter().filter(|row| predicate(row) == wanted);
-        let names = rows.filter_map(|row| Some(row.cell(name_column?.1).trim().to_owned()));
-        names.collect()
-    })
 }
 
 fn is_state(column: Column) -> bool {
@@ -162,63 +94,6 @@ fn map_out_of_service_notes(table: &Table<'_>, mapping: &mut Vec<(Column, usize)
             mapping.push((Column::Note, index));
         }
     }
-}
-
-/// Finds the unrecognized columns that are yes for some hosts and no for others, because they may
-/// mark hosts as out of service.
-pub(crate) fn find_ambiguous_flags(
-    table: &Table<'_>,
-    mapping: &[(Column, usize)],
-    chosen: &[usize],
-) -> Vec<AmbiguousColumn> {
-    /// Features that can be on or off without taking a host out of service.
-    const UNRELATED_PARTS: &str = "\
-        gpu ssd nvme ssh ntp tpm drs vmotion evc backup monitor licen encrypt ipmi idrac ilo \
-        thread boot vsan fc iscsi cstate powerstate turbo firewall antivir";
-    // “Up” and “Down” also count as yes and no.
-    let parse_flag = |cell: &str| {
-        let is_in_service = |state| state == HostState::InService;
-        states::parse_bool(cell).or_else(|_| states::host_state(cell).map(is_in_service))
-    };
-    let headers = table.header.columns().enumerate();
-    let is_unread = |index| !mapping.iter().any(|(_, mapped)| *mapped == index);
-    let ambiguous = headers.filter(|(index, header)| {
-        let cells = || table.rows.iter().map(|row| row.cell(*index).trim());
-        let flags = || cells().filter(|cell| !cell.is_empty()).map(parse_flag);
-        let is_unrelated = header.has_part(UNRELATED_PARTS);
-        is_unread(*index)
-            && !chosen.contains(index)
-            && !is_unrelated
-            && !cells().any(|cell| cell == "-" || cell.parse::<f64>().is_ok())
-            && flags().all(|flag| flag.is_ok())
-            && flags().any(|flag| flag == Ok(true))
-            // Among check marks, an empty cell means no.
-            && (flags().any(|flag| flag == Ok(false)) || cells().any(str::is_empty))
-    });
-    let describe = |(index, header): (usize, &ColumnHeader)| {
-        let place = table.place(index);
-        let cause = format!(
-            "The column “{}” is ignored, although it is yes for some hosts and no for others. {}",
-            excerpt(&place.name),
-            place.see_cell(table.first_value(index))
-        );
-        let correction =
-            "If it shows which hosts can run VMs, rename it to “In service” or “Maintenance”.";
-        // A header such as “Under maintenance” needs a warning regardless of where VMs run.
-        let always_warn = header.has_part(MAINTENANCE) && !header.is_about_contract();
-        AmbiguousColumn {
-            inquiry: about_hosts(place, cause, correction),
-            // The warning is dropped if both groups run VMs, which empty groups never do.
-            hosts: if always_warn {
-                Default::default()
-            } else {
-                partition_hosts(table, mapping, &|row| {
-                    parse_flag(row.cell(index).trim()) == Ok(true)
-                })
-            },
-        }
-    };
-    ambiguous.map(describe).collect()
 }
 
 /// Finds a column with the memory that hosts reserve for their own services, such as “Controller VM
@@ -267,52 +142,6 @@ pub(crate) fn warn_if_ha_off(table: &Table<'_>, problems: &mut Problems) {
     }
 }
 
-/// Asks if a table without a cluster column mixes hypervisors, or groups its hosts by a column
-/// such as “Environment” or “Platform”.
-pub(crate) fn possible_clusters(table: &Table<'_>, mapping: &[(Column, usize)]) -> Vec<Inquiry> {
-    const KEYWORDS: &str = "\
-        environment umgebung entorno environnement ambiente omgeving platform plattform plateforme plataforma \
-        piattaforma tenant mandant";
-    if mapping.iter().any(|(column, _)| *column == Column::Cluster) {
-        return Vec::new();
-    }
-    // The column has several values, and at least two hosts share one.
-    let forms_groups = |index: &usize| {
-        let cells = table.rows.iter().map(|row| row.cell(*index).trim());
-        let cells: Vec<&str> = cells.filter(|cell| !cell.is_empty()).collect();
-        let names: Interner<&str> = cells.iter().copied().collect();
-        names.len() > 1 && names.len() < cells.len()
-    };
-    let indexes = table.header.indexes_where(|header| header.is_one_of(KEYWORDS));
-    let inquiry = |place: ColumnPlace, cause, correction| Inquiry {
-        name: place.name,
-        subject: Subject::Clusters,
-        code: code::UNCLEAR_CLUSTERS,
-        cause,
-        correction,
-    };
-    let mixed = platform::second_vendor(table).map(|(index, cell)| {
-        let place = table.place(index);
-        let cause = format!(
-            "The hosts run hypervisors from different vendors and cannot form one cluster, but are \
-             counted as one. {}",
-            place.see_both(cell)
-        );
-        inquiry(place, cause, "If they are separate clusters, add a “Cluster” column.")
-    });
-    let groups = indexes.into_iter().filter(forms_groups).map(|index| {
-        let place = table.place(index);
-        let cause = format!(
-            "The column “{}” divides the hosts into groups that may be separate clusters. They are \
-             counted as one cluster. {}",
-            excerpt(&place.name),
-            place.see_cell(table.first_value(index))
-        );
-        inquiry(place, cause, "If the groups are clusters, rename the column to “Cluster”.")
-    });
-    mixed.into_iter().chain(groups).collect()
-}
-
 /// Unmaps the columns that yield to another one for the same size, as “Total RAM” does to “RAM per host”.
 pub(crate) fn prefer_single_sizes(
     table: &Table<'_>,
@@ -339,65 +168,6 @@ pub(crate) fn prefer_single_sizes(
         !(is_size && column != Column::Count && is_outranked
             || column == Column::Cores && is_total && has_sockets)
     });
-}
-
-/// Asks about the columns that mix hypervisors with operating systems that may not run VMs.
-pub(crate) fn non_hypervisors(table: &Table<'_>) -> Vec<Inquiry> {
-    const OTHER_SYSTEMS: &str = "ubuntu debian centos rhel redhat rocky almalinux suse sles truenas freenas synology qnap \
-                          openmediavault veeam freebsd macos solaris";
-    const HYPERVISORS: &str = "esxi vsphere proxmox xcpng xenserver hyperv ahv nutanix";
-    let contains_any = |cell: &str, names: &str| {
-        let cell = compact(cell);
-        names.split_whitespace().any(|name| cell.contains(name))
-    };
-    let cells = |index: usize| table.rows.iter().map(move |row| row.cell(index).trim());
-    let is_mixed = |index: &usize| {
-        cells(*index).any(|cell| contains_any(cell, HYPERVISORS))
-            && cells(*index).any(|cell| contains_any(cell, OTHER_SYSTEMS))
-    };
-    let describe = |index: usize| {
-        let systems = cells(index).filter(|cell| contains_any(cell, OTHER_SYSTEMS));
-        let place = table.place(index);
-        let cause = format!(
-            "These hosts have an operating system that may not be a hypervisor, but are counted: \
-             {}. {}",
-            list_names(&Vec::from_iter(BTreeSet::from_iter(systems))),
-            place.see_column()
-        );
-        about_hosts(place, cause, "If they do not run VMs, remove them from the table.")
-    };
-    (0..table.header.raw().count()).filter(is_mixed).map(describe).collect()
-}
-
-/// Finds a cluster column with an unrecognized header, such as “Server pool” or “Farm”, by values that
-/// several hosts share.
-fn find_cluster_column(table: &Table<'_>, mapping: &[(Column, usize)]) -> Option<usize> {
-    const KEYWORDS: &str = "cluster pool farm hostgroup hagroup hagruppe hagrupo memberof gehortzu membrede failovergroup computegroup verbund parent klaster grappe кластер 集群 クラスタ";
-    const EXCLUDED: &str = "storage disk size role version";
-    if mapping.iter().any(|(column, _)| *column == Column::Cluster) {
-        return None;
-    }
-    let by_header = table
-        .header
-        .indexes_where(|header| header.has_part(KEYWORDS) && !header.has_part(EXCLUDED));
-    // Values such as “Cluster A” qualify under any header, such as “Belongs to”.
-    let has_cluster_prefix = |index: &usize| {
-        let cells = table.rows.iter().map(|row| row.cell(*index).trim());
-        let mut cells = cells.filter(|cell| !cell.is_empty()).peekable();
-        cells.peek().is_some() && cells.all(|cell| parse_cluster_name(cell).is_some())
-    };
-    let by_values = (0..table.header.raw().count()).filter(has_cluster_prefix);
-    let candidates: Vec<usize> = by_header.into_iter().chain(by_values).collect();
-    let has_shared_names = |index: &usize| {
-        let cells = table.rows.iter().map(|row| row.cell(*index).trim());
-        let cells: Vec<&str> = cells.filter(|cell| !cell.is_empty()).collect();
-        let names: Interner<&&str> = cells.iter().collect();
-        let is_name = |cell: &&&str| !values::is_amount(cell) && states::parse_bool(cell).is_err();
-        names.len() < cells.len() && names.iter().all(is_name)
-    };
-    let is_read = |index: &usize| mapping.iter().any(|(_, mapped)| mapped == index);
-    let mut candidates = candidates.into_iter().filter(|index| !is_read(index));
-    candidates.find(has_shared_names)
 }
 
 /// Maps the columns by their headers.

@@ -102,7 +102,8 @@ impl Inventory {
     /// Applies the reading of a table's sheet or first header. Returns whether the table stays.
     /// A table that is alone in its sheet takes the chosen kind whatever its headers suggest.
     fn choose_table(&mut self, table: &mut Table<'_>, is_alone: bool, options: &Options) -> bool {
-        let is_open = table.is_unrecognized() && !table.size_columns().is_empty();
+        let has_sizes = table.header.has_memory() || !table.size_columns().is_empty();
+        let is_open = table.is_unrecognized() && has_sizes;
         let mut names = vec![table.source.sheet.name.clone()];
         names.extend(is_open.then(|| column_name(table.first_header(), 0)));
         for name in names {

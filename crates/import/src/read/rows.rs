@@ -1,5 +1,6 @@
 //! Turns the rows of a mapped table into host, VM and cluster records.
 
+use crate::cells::formulas;
 use std::cell::OnceCell;
 
 use headroom_model::base::code;
@@ -135,6 +136,11 @@ impl Inventory {
             }
             let mark = self.problems.mark();
             let result = match kind {
+                RowKind::Hosts | RowKind::Vms
+                    if let Some(problem) = formulas::unsaved_in_row(&entry) =>
+                {
+                    Err(problem)
+                }
                 RowKind::Hosts => parser.host(&entry, &cluster, &mut self.problems).map(|host| {
                     if host_notes::is_absent(&entry) {
                         absent_hosts.push(self.hosts.len());
@@ -188,7 +194,7 @@ impl Inventory {
 
     /// Reports an unreadable row. `cluster` is from the caption above it.
     fn skip_row(&mut self, entry: &Entry<'_>, cluster: &str, problem: RowProblem) {
-        let kind = entry.table().kind;
+        let (kind, mark) = (entry.table().kind, self.problems.mark());
         if kind == RowKind::Hosts {
             self.unread_hosts.extend(named_hosts::skipped_host_placeholder(entry, cluster));
         } else if kind == RowKind::Vms {
@@ -199,6 +205,9 @@ impl Inventory {
             self.problems.push_stopped_row(problem);
         } else {
             self.problems.push_row(problem, None);
+        }
+        if kind == RowKind::Hosts {
+            self.problems.leave_host_out(mark);
         }
     }
 
@@ -233,10 +242,15 @@ impl Inventory {
     /// Reports a table without readable rows. `first_problem` is the error in its first row, if it
     /// has rows.
     fn refuse_rows(&mut self, kind: RowKind, first_problem: Option<Problem>) {
-        if let (RowKind::Vms, Some(first_problem)) = (kind, first_problem) {
-            self.problems.refuse(no_readable_vms_error(first_problem));
+        let mut error = no_rows_error(kind);
+        if let Some(first) = first_problem {
+            (error.cause, error.place) = (format!("{} {}", error.cause, first.cause), first.place);
+            // Importing only the hosts would make the cluster look safe.
+            if kind == RowKind::Vms {
+                self.problems.refuse(error.clone());
+            }
         }
-        self.reject_table(no_rows_error(kind), into_warning(no_rows_error(kind)));
+        self.reject_table(error, into_warning(no_rows_error(kind)));
     }
 
     /// Removes the planned or retired hosts at the ascending indices `planned`, unless their table
@@ -277,17 +291,6 @@ fn no_rows_error(kind: RowKind) -> Problem {
         format!("The table of {noun} has no readable rows."),
         "Give each row a name and a memory size, such as 16 GiB.",
     )
-}
-
-/// The error for a VM table without readable rows. Importing only the hosts would make the cluster
-/// look safe.
-fn no_readable_vms_error(first_problem: Problem) -> Problem {
-    let error = no_rows_error(RowKind::Vms);
-    Problem {
-        cause: format!("{} {}", error.cause, first_problem.cause),
-        place: first_problem.place,
-        ..error
-    }
 }
 
 /// Warns if a table lists only the first disk of each guest.

@@ -9,6 +9,7 @@
 //! The variables `first_*` and `mark` record the end of a list before a step, to identify the
 //! records and problems that the step adds.
 
+use crate::headers::vocabulary::is_one_of;
 use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::base::problem::{Code, Problem, Severity};
@@ -19,9 +20,9 @@ use crate::cells::{cpu_load, records, row_evidence, totals};
 use crate::clusters::files::find_file_clusters;
 use crate::clusters::sections;
 use crate::formats;
-use crate::headers::column_header::ColumnHeader;
+use crate::headers::column_header::{ColumnHeader, compact};
 use crate::headers::columns::Column;
-use crate::headers::header_row::{Recognized, RowKind};
+use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
 use crate::headers::meaning::Meaning;
 use crate::inventory::{GenericMapping, Inventory, TableRecord};
 use crate::layout::host_columns::ListedHosts;
@@ -33,7 +34,7 @@ use crate::layout::{platform, transposed};
 use crate::options::Options;
 use crate::problems::PlanPart;
 use crate::progress::RowProgress;
-use crate::read::{choices, inference};
+use crate::read::{choices, cluster_columns, host_doubts, inference};
 use crate::readings::{self, Subject};
 use crate::report::{into_warning, refusal, unknown_table_error};
 
@@ -242,12 +243,14 @@ impl Inventory {
         if are_hosts {
             rejected.retain(|(_, index)| !chosen.contains(index));
             self.ambiguous_columns.extend([
-                inference::find_unrecognized_flags(table, &mapping, &rejected),
-                inference::find_ambiguous_flags(table, &mapping, &chosen),
+                host_doubts::find_unrecognized_flags(table, &mapping, &rejected),
+                host_doubts::find_ambiguous_flags(table, &mapping, &chosen),
+                host_doubts::find_appliances(table, &mapping),
             ]);
+            self.unread_states.extend(host_doubts::find_unread_states(table, &rejected));
             inference::warn_if_ha_off(table, &mut self.problems);
-            let clusters = inference::possible_clusters(table, &mapping);
-            for inquiry in clusters.into_iter().chain(inference::non_hypervisors(table)) {
+            let clusters = cluster_columns::possible_clusters(table, &mapping);
+            for inquiry in clusters.into_iter().chain(host_doubts::non_hypervisors(table)) {
                 self.ask(&inquiry, options);
             }
         }
@@ -297,9 +300,11 @@ impl Inventory {
             }
             Some(problem) if problem.severity == Severity::Error => {
                 // Tables of disks or snapshots also name VMs, so this is an error only if no other
-                // table has VMs.
+                // table has VMs. A list of addresses is not meant to have sizes.
                 let error = source.explain(problem.clone());
-                self.no_vms_error.get_or_insert_with(|| error.clone());
+                if !lists_addresses(mapped.header) {
+                    self.no_vms_error.get_or_insert_with(|| error.clone());
+                }
                 self.reject_table(error, into_warning(problem));
                 if kind == RowKind::Vms {
                     let names = mapped.entries().filter_map(|entry| entry.text(Column::Name));
@@ -327,6 +332,16 @@ impl Inventory {
         self.fill_clusters_down(first_host, first_vm);
         self.fill_hosts_down(first_vm, leads_with_host);
     }
+}
+
+/// Whether a table has a column of IP addresses, and none of sizes.
+fn lists_addresses(header: &HeaderRow) -> bool {
+    let is_address = |header: &ColumnHeader| {
+        let mut words = header.raw.split(|c: char| !c.is_alphabetic());
+        header.has_part("address adress")
+            || words.any(|word| is_one_of(&compact(word), "ip ips ipv"))
+    };
+    header.size_columns().is_empty() && header.columns().any(is_address)
 }
 
 pub(crate) fn describe_kind(kind: RowKind) -> &'static str {

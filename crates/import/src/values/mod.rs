@@ -101,7 +101,9 @@ fn to_ascii_forms(cell: &str) -> String {
 
 /// Whether a cell looks like a CPU model without a core count.
 pub(crate) fn is_cpu_model(cell: &str) -> bool {
-    parse_count_cell(cell).is_err() && cell.chars().filter(|c| c.is_alphabetic()).count() > 3
+    let letters = cell.chars().filter(|c| c.is_alphabetic()).count();
+    let has_model_number = cell.split(|c: char| !c.is_ascii_digit()).any(|digits| digits.len() > 3);
+    parse_count_cell(cell).is_err() && (letters > 3 || letters > 0 && has_model_number)
 }
 
 /// Parses a count, which is an integer or the number of cores in a CPU description.

@@ -9,6 +9,7 @@
 //!
 //! Source: the KubeVirt user guide ("Run strategies", "Unresponsive nodes", "Hugepages support").
 
+mod fencing;
 mod pods;
 mod requests;
 mod roles;
@@ -16,7 +17,6 @@ mod roles;
 use std::collections::BTreeMap;
 
 use headroom_model::base::code;
-use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::{Interner, Lookup};
 use headroom_model::model::{
     CheckKind, HostState, ImportNote, InventoryDate, NoteResult, PlatformId, VmOverhead,
@@ -164,29 +164,8 @@ fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     }
     for table in tables.iter().filter(|table| [VMS, INSTANCES].contains(&table.format)) {
         inventory.add_note_for_table(table, &ImportNote::read(CheckKind::Rules));
-        check_fencing(inventory, tables, table);
+        fencing::check(inventory, tables, table);
     }
-}
-
-/// Leaves HA unconfirmed unless `kubevirt.sh` has found something that fences a failed node.
-fn check_fencing(inventory: &mut Inventory, tables: &[MappedTable<'_>], vms: &MappedTable<'_>) {
-    let mut nodes = super::rows(tables, NODES).filter(|node| node.table().cluster == vms.cluster);
-    let (finding, action) = match nodes.find_map(|node| node.field("fencing")) {
-        Some("true") => return inventory.add_note_for_table(vms, &ImportNote::read(CheckKind::Ha)),
-        Some(_) => (
-            "No automatic fencing was found",
-            "Set up a node health check with remediation. If the cluster has other fencing, mark the import note as resolved.",
-        ),
-        None => (
-            "The input does not show automatic fencing",
-            "Collect the cluster with the current kubevirt.sh, or mark the import note as resolved.",
-        ),
-    };
-    let cause = format!(
-        "{finding}. Without it, the VMs of a failed node stay down until you delete the node."
-    );
-    let problem = Problem::warning(code::NO_FENCING, Place::Text, cause, action);
-    inventory.problems.push_for(vms.origin(), problem, Some((CheckKind::Ha, NoteResult::Unread)));
 }
 
 /// Reads the settings that prevent a VM or an instance from restarting or migrating.

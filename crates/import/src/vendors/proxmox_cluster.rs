@@ -7,7 +7,7 @@ use headroom_model::model::{CheckKind, NoteResult, PlatformId};
 use serde_json::Value;
 
 use super::collected::fields::Fields;
-use super::collected::{CollectedCluster, proxmox, proxmox_storage};
+use super::collected::{CollectedCluster, proxmox, proxmox_memory, proxmox_storage};
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::formats::proxmox::{GROUPS, GUESTS, MANAGED, NODES, RULES, STORAGE};
 use crate::inventory::{Inventory, VmRole};
@@ -62,6 +62,8 @@ fn complete(inventory: &mut Inventory, guests: &MappedTable<'_>, tables: &[&Mapp
         indices.push(cluster.add_vm(&id, &host, vm));
     }
     proxmox::flag_ha_states(&mut cluster, &records(&[guests], GUESTS));
+    let resources = [records(tables, NODES), records(&[guests], GUESTS)].concat();
+    proxmox_memory::apply_host_view(&mut cluster, &resources);
     let mut unlimited = Interner::default();
     if !cluster.plan.hosts.is_empty() {
         for rule in
@@ -79,7 +81,7 @@ fn complete(inventory: &mut Inventory, guests: &MappedTable<'_>, tables: &[&Mapp
     for (record, index) in guest_records.iter_mut().zip(indices) {
         record.has_shared_disks = index.is_some_and(|index| unlimited.contains(&index));
         if let Some(vm) = index.map(|index| &cluster.plan.vms[index]) {
-            record.vm.power = vm.power;
+            (record.vm.power, record.vm.memory_in_use) = (vm.power, vm.memory_in_use);
             if !cluster.plan.hosts.is_empty() {
                 record.vm.possible_owners.clone_from(&vm.possible_owners);
                 record.vm.limited_by.avoided_hosts.clone_from(&vm.limited_by.avoided_hosts);

@@ -13,6 +13,7 @@ mod pacemaker;
 mod powershell;
 mod property_paths;
 mod proxmox;
+mod proxmox_ceph;
 mod readers;
 mod xapi;
 
@@ -96,6 +97,7 @@ impl MockTool {
             .env("HEADROOM_PAGE", "https://example.org/")
             .env("HEADROOM_PVE_DIR", "files/etc")
             .env("HEADROOM_COROSYNC_CONF", "files/etc/corosync.conf")
+            .env("HEADROOM_ARCSTATS", "files/arcstats")
             .env("GOVC_HOST", "esx1")
             .env("FAIL", failing_call)
             .output()

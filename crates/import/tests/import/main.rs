@@ -13,6 +13,7 @@ mod column_semantics;
 mod completeness;
 mod csv;
 mod disks;
+mod doubtful_rows;
 mod duplicate_cluster_names;
 mod file_order;
 mod format_docs;

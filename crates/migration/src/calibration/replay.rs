@@ -24,7 +24,7 @@ const TOLERANCE: f64 = 0.02;
 const UNFINISHED_ERROR: f64 = 5.0;
 
 /// A prediction is far from a log if they differ by more than this ratio, and by more than this time.
-const MAX_RATIO: f64 = 1.3;
+pub(super) const MAX_RATIO: f64 = 1.3;
 const MAX_DIFFERENCE: Duration = Duration::from_secs(3);
 
 /// The values that the logs suggest, divided by the result of the replay.

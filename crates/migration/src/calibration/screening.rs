@@ -19,6 +19,8 @@ const MIN_PLAUSIBLE_RATE: f64 = 25e6;
 pub struct Screened {
     /// Those to learn from.
     pub usable: Vec<LoggedMigration>,
+    /// Those of another platform than the plan's.
+    pub other_platform: Vec<LoggedMigration>,
     /// Those that took too long for a copy of their memory.
     pub too_slow: Vec<LoggedMigration>,
     /// Those that used another transport than the plan.
@@ -32,6 +34,9 @@ pub struct Screened {
 /// Divides the logged migrations by their use for a plan.
 pub fn screen(plan: &Plan, logged: &[LoggedMigration]) -> Screened {
     let mut usable = with_vm_names(plan, logged);
+    let is_foreign =
+        |entry: &mut LoggedMigration| entry.origin.is_some_and(|it| !it.is_used_by(plan));
+    let other_platform = usable.extract_if(.., is_foreign).collect();
     // The latest ones show the present network.
     usable.drain(..usable.len().saturating_sub(MAX_POINTS));
     let own = TransportOption::from_plan(plan);
@@ -53,7 +58,7 @@ pub fn screen(plan: &Plan, logged: &[LoggedMigration]) -> Screened {
     let mut seen = set_of(plan.vms.iter().flat_map(member_names).chain([String::new()]));
     let names = usable.iter().map(|entry| entry.vm.clone());
     let unknown_vms = names.filter(|name| seen.insert(name.clone())).collect();
-    Screened { usable, too_slow, other_transport, transport, unknown_vms }
+    Screened { usable, other_platform, too_slow, other_transport, transport, unknown_vms }
 }
 
 /// Whether a migration of which only the duration is known cannot have copied memory alone.

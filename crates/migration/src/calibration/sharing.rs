@@ -2,8 +2,9 @@
 //!
 //! If n migrations each reached the rate r, one alone reaches between r and n · r. It is r if its own
 //! connection limits it, and n · r if the link does. The logs do not show which, so the plan's rate
-//! changes only if it is outside that range.
+//! changes only if it is outside that range, or if it cannot explain how slow they were together.
 
+use super::replay::MAX_RATIO;
 use std::time::Duration;
 
 use headroom_model::model::Plan;
@@ -31,6 +32,11 @@ pub(super) fn rate_range(plan: &Plan, logged: &[LoggedMigration]) -> Option<[Byt
             LoggedMigration {
                 total,
                 copying: entry.copying.map(shorten),
+                sending_rate: entry.sending_rate.map(|rate| {
+                    ByteRate::from_bytes_per_second(
+                        (rate.bytes_per_second() as f64 * factor(entry)) as u64,
+                    )
+                }),
                 sharing: None,
                 ..(*entry).clone()
             }
@@ -63,5 +69,11 @@ pub(super) fn corrected_rate(
     // A guest that shares the link sends more pages again, which only the model covers.
     let fits_durations = logged.iter().all(|entry| entry.sent.is_none())
         && percent_of_logs.is_some_and(|percent| is_near(percent as f64 / 100.0));
-    (!is_near(ratio) && !fits_durations).then(|| own.clamp(lowest, highest))
+    if is_near(ratio) {
+        // The plan's links carry far more than the logged copies did, so each had its own limit.
+        return percent_of_logs
+            .filter(|percent| *percent as f64 * MAX_RATIO < 100.0)
+            .map(|_| lowest);
+    }
+    (!fits_durations).then(|| own.clamp(lowest, highest))
 }

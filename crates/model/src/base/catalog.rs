@@ -712,6 +712,12 @@ problems! {
         ASSUMED_COUNTS = 3485, [Warning],
             "A table has no counts, hosts or power states, so each row is one VM. Only an import note records this.",
             "If a row stands for several VMs, add a Count column.";
+        UNREAD_HOST = 3493, [Warning],
+            "The row of a host is left out, so a failure that another host could prevent is unconfirmed. Only an import note records this.",
+            "Correct the row and import it again.";
+        DIFFERING_HOST = 3494, [Warning],
+            "A host has no VMs, and differs from the hosts with VMs in a column that is not read. Only an import note records this, and it counts only if the result depends on that host.",
+            "Remove the host if it is not in service. Otherwise, ignore the column.";
         REMOVABLE_DEVICE = 3495, [Warning],
             "A VM has a port, a virtual TPM or a bind mount that other hosts may lack. Only an import note records this.",
             "Take the step that the note names, then collect the cluster again.";
@@ -721,6 +727,10 @@ problems! {
         NO_FENCING = 3497, [Warning],
             "A KubeVirt cluster shows no automatic fencing, without which the VMs of a failed node stay down.",
             "Set up node remediation and collect the cluster again. With other fencing, mark the import note as resolved.";
+        PLANNED_HOSTS = 3498, [Warning],
+            "The plan has hosts that you added or resized, and the inventory that updated it does not list the hosts.",
+            "Update from an export that lists the hosts. If the hardware is installed, you can confirm the update instead.",
+            see "import.md#planned-hardware";
     }
 
     "Form input" {

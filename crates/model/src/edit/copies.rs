@@ -154,6 +154,8 @@ pub fn copy_host(original: &HostGroup, name: &str) -> HostGroup {
         state: _,
         votes: _,
         ceph_monitor: _,
+        ceph_monitor_down: _,
+        drives_down: _,
         failover_only: _,
         // Hardware and location
         count: _,
@@ -176,6 +178,8 @@ pub fn copy_host(original: &HostGroup, name: &str) -> HostGroup {
         state: HostState::InService,
         votes: None,
         ceph_monitor: None,
+        ceph_monitor_down: false,
+        drives_down: false,
         failover_only: false,
         ..original.clone()
     }

@@ -12,6 +12,7 @@ mod hosts;
 mod moves;
 pub mod names;
 mod notes;
+pub mod planned;
 pub mod private;
 pub mod references;
 pub mod reserve;

@@ -9,6 +9,9 @@ pub fn resolve_note(plan: &mut Plan, index: usize) {
     };
     note.result = NoteResult::Read;
     let note = note.clone();
+    if note.is_about_planned_hosts() {
+        plan.edited_hosts.clear();
+    }
     if note.is_about_removable_device() && note.check == CheckKind::Storage {
         let named = plan.vms.iter_mut().filter(|vm| note.vms.contains(&vm.name));
         named.for_each(|vm| vm.limited_by.bind_mount = false);

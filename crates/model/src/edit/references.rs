@@ -91,6 +91,7 @@ pub fn rename_hosts(plan: &mut Plan, new_names: &Lookup<String, String>) {
     rename(plan.pools.iter_mut().flat_map(|pool| &mut pool.hosts), new_names);
     rename(plan.import_notes.iter_mut().flat_map(|note| &mut note.hosts), new_names);
     rename(plan.software_ages.iter_mut().flat_map(|age| &mut age.hosts), new_names);
+    rename(&mut plan.edited_hosts, new_names);
     rename(locations(plan), new_names);
     if let Some(configuration) = &mut plan.pacemaker {
         configuration

@@ -42,6 +42,10 @@ pub struct HostGroup {
     pub votes: Option<u32>,
     /// Whether each host runs a Ceph monitor. `None` means no if any other group specifies this.
     pub ceph_monitor: Option<bool>,
+    /// Whether those monitors are down.
+    pub ceph_monitor_down: bool,
+    /// Whether each host has a drive that is down, and whose copies have not been rebuilt.
+    pub drives_down: bool,
     /// Whether the hosts are dedicated failover hosts, which take VMs only when HA restarts them.
     pub failover_only: bool,
     /// What each host offers to VMs, as [labels](super::labels).
@@ -94,6 +98,8 @@ impl HostGroup {
             processor: None,
             votes: None,
             ceph_monitor: None,
+            ceph_monitor_down: false,
+            drives_down: false,
             failover_only: false,
             labels: Vec::new(),
         }

@@ -18,8 +18,11 @@ const DOUBTFUL_HOST: u32 = 3428;
 const ASSUMED_HARMLESS: u32 = 3479;
 const HOST_USAGE: u32 = 3481;
 const ASSUMED_COUNTS: u32 = 3485;
+const UNREAD_HOST: u32 = 3493;
+const DIFFERING_HOST: u32 = 3494;
 const REMOVABLE_DEVICE: u32 = 3495;
 const NO_FENCING: u32 = 3497;
+const PLANNED_HOSTS: u32 = 3498;
 const MERGED_DATACENTERS: u32 = 3473;
 
 /// A check of the verdict.
@@ -214,9 +217,25 @@ impl ImportNote {
 
     /// Whether the note asks if its hosts belong to the cluster, and is not resolved.
     pub fn questions_hosts(&self) -> bool {
-        self.code == Some(DOUBTFUL_HOST)
+        matches!(self.code, Some(DOUBTFUL_HOST | DIFFERING_HOST))
             && self.result == NoteResult::Unread
             && !self.hosts.is_empty()
+    }
+
+    /// Whether it asks that only because they are empty and differ from the others. It then affects
+    /// its check only if the result depends on them.
+    pub fn questions_differing_hosts(&self) -> bool {
+        self.code == Some(DIFFERING_HOST) && self.questions_hosts()
+    }
+
+    /// Whether the note reports that the row of a host is left out, and is not resolved.
+    pub fn reports_unread_host(&self) -> bool {
+        self.code == Some(UNREAD_HOST) && self.result != NoteResult::Read
+    }
+
+    /// Whether the note reports planned hosts that an update has not confirmed.
+    pub fn is_about_planned_hosts(&self) -> bool {
+        self.code == Some(PLANNED_HOSTS)
     }
 
     /// Whether the note reports a witness that exists, but is not online.

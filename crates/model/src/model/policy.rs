@@ -86,6 +86,10 @@ pub struct FailoverPolicy {
     pub memory_request: Option<Percent>,
     /// Whether the user has confirmed what no source shows that the platform supports.
     pub support_confirmed: Option<bool>,
+    /// The hosts that must be up for KubeVirt's node health check to fence the others.
+    pub fencing_min_healthy: Option<u32>,
+    /// The most hosts that may be down for it to fence them.
+    pub fencing_max_unhealthy: Option<u32>,
 }
 
 /// The rule by which a platform chooses a host for each VM that restarts.

@@ -60,6 +60,11 @@ pub static HOST: &[Field<HostGroup>] = &[
              assumed.",
         )
         .since(5),
+    always!(HostGroup, ceph_monitor_down: "hosts[].cephMonitorDown", "Ceph monitor is down")
+        .since(11),
+    always!(HostGroup, drives_down: "hosts[].drivesDown", "A data drive is down")
+        .help("Its copies have not been rebuilt, so some data lacks the copy on this host.")
+        .since(11),
     always!(HostGroup, labels: "hosts[].labels", "Labels")
         .placeholder("none")
         .help("What the host offers to VMs, such as Network=dmz or FPGAs:2.")

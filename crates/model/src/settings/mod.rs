@@ -2,6 +2,7 @@
 
 pub mod choices;
 pub mod costs;
+pub mod cpu_generation;
 mod effort;
 pub mod fields;
 pub mod growth;

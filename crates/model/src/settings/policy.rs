@@ -228,11 +228,11 @@ pub static POLICY: &[Field<Plan>] = &[
         .max(10_000, code::INVALID_POLICY_VALUE)
         .since(2),
     optional!(Plan, policy.processor_compatibility: "policy.processorCompatibility",
-        "CPU compatibility mode (EVC)")
+        "CPU compatibility mode")
     .default(|plan, _| specified(plan.policy.processor_compatibility.as_ref()))
     .help(
         "VMs see only the CPU features that all hosts share, so they can migrate between CPU \
-           generations.",
+           generations. vSphere calls it EVC.",
     )
     .since(2),
     unlisted!(EffectivePolicy, policy.ha_enabled: "policy.haEnabled", "HA is enabled")
@@ -340,6 +340,18 @@ pub static POLICY: &[Field<Plan>] = &[
         .default(|plan, _| specified(plan.policy.support_confirmed.as_ref()))
         .help("You have checked what Headroom has no source for, such as HA for VMs with GPUs.")
         .since(11),
+    optional!(Plan, policy.fencing_min_healthy: "policy.fencingMinHealthy",
+        "Hosts that must be up for fencing")
+    .platform_specific()
+    .placeholder("no limit")
+    .help("The minHealthy of the node health check, as a number of these hosts.")
+    .since(11),
+    optional!(Plan, policy.fencing_max_unhealthy: "policy.fencingMaxUnhealthy",
+        "Hosts that may be down for fencing")
+    .platform_specific()
+    .placeholder("no limit")
+    .help("The maxUnhealthy of the node health check, as a number of these hosts.")
+    .since(11),
     optional!(Plan, policy.memory_request: "policy.memoryRequestPercent",
         "Memory that VMs request")
     .platform_specific()

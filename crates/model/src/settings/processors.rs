@@ -5,8 +5,10 @@
 
 use std::collections::BTreeMap;
 
+use super::cpu_generation::generation;
 use crate::base::sorting::inserted;
-use crate::model::{HostGroup, HostState, Plan};
+use crate::model::platform::MoveTool;
+use crate::model::{HostGroup, HostState, Plan, PlatformId};
 
 /// Whether VMs can migrate live between all hosts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -19,12 +21,12 @@ pub enum CpuCompatibility {
     No,
 }
 
-/// The distinct CPU models of the hosts in service.
+/// A CPU model for each generation among the hosts in service.
 pub fn processors(plan: &Plan) -> Vec<&str> {
     let hosts = plan.hosts.iter().filter(|host| is_in_service(host));
     let specified = hosts.filter_map(|host| host.processor.as_deref());
     let models: BTreeMap<String, &str> =
-        inserted(specified.map(|name| (normalize(name), name.trim())));
+        inserted(specified.map(|name| (generation_key(name), name.trim())));
     models.into_values().collect()
 }
 
@@ -54,8 +56,28 @@ pub fn first_vendor_mismatch(plan: &Plan) -> Option<usize> {
 pub fn class(plan: &Plan, host: &HostGroup) -> Option<String> {
     let name = host.processor.as_deref()?;
     match plan.policy.processor_compatibility {
-        Some(false) => Some(normalize(name)),
+        Some(false) => Some(generation_key(name)),
         _ => vendor(name).map(str::to_owned),
+    }
+}
+
+/// A text that is equal for the CPUs of one generation. An unknown model is a generation of its own.
+pub fn generation_key(name: &str) -> String {
+    generation(name).map_or_else(|| normalize(name), str::to_owned)
+}
+
+/// The platform's own name for its compatibility mode, as the object of "use".
+pub fn compatibility_mode(platform: PlatformId) -> &'static str {
+    match platform {
+        _ if platform.is_windows() => "processor compatibility mode",
+        _ if platform.is_same_product(PlatformId::Vsphere8) => "EVC",
+        _ if platform.facts().move_tool == MoveTool::Xe => "the pool's leveled CPU features",
+        _ if platform.facts().move_tool == MoveTool::Nutanix => {
+            "the cluster's leveled CPU features"
+        }
+        PlatformId::Proxmox => "a common CPU type (such as x86-64-v2-AES)",
+        PlatformId::Ovirt => "the cluster's CPU type",
+        _ => "a common CPU model",
     }
 }
 

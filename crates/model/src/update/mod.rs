@@ -42,6 +42,7 @@ pub use totals::{VmSource, VmTotals};
 use crate::base::code;
 use crate::base::problem::{Place, Problem};
 use crate::edit::conversion::adapt_imported_space;
+use crate::edit::planned;
 use crate::model::{Assumable, ImportNote, Plan};
 use matching::Pairs;
 use omission::Omission;
@@ -142,6 +143,9 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
     plan.datacenter = input.datacenter.clone().or(plan.datacenter);
     plan.edited_hosts.retain(|_| !stated.has_hosts || stated.is_incomplete);
     plan.edited_vms.retain(|_| !stated.has_vms || stated.is_incomplete);
+    if !stated.extends_plan || !stated.has_hosts {
+        planned::update_finding(&mut plan);
+    }
 
     let changes = changes::between(before, &plan, stated);
     let is_unconfirmed = notes::has_open_finding(before, &singles);
@@ -326,6 +330,12 @@ impl Update {
         if let Some(cause) = self.shortfall.clone().filter(|cause| !self.resolves(cause)) {
             let action = "Update again from an export that lists the VMs.";
             problems.push(Problem::warning(code::INCOMPLETE, Place::Text, cause, action));
+        }
+        if let Some(cause) = planned::sentence(&self.plan)
+            && planned::has_finding(&self.plan)
+        {
+            let action = "Update from an export that lists the hosts, or confirm that the hardware is installed.";
+            problems.push(Problem::warning(code::PLANNED_HOSTS, Place::Text, cause, action));
         }
         problems.extend(self.replaced_entries());
         problems

@@ -6,7 +6,7 @@ use headroom_model::base::words::list;
 use headroom_text::report::proposal::status_line;
 use headroom_text::report::what_if::instructions::{after_moves, first_step};
 use headroom_text::report::what_if::maintenance_mode::{evacuates_vsan, removal, start_command};
-use headroom_text::report::what_if::reboot_warning;
+use headroom_text::report::what_if::{reboot_warning, same_generation};
 
 use super::commands::{Departure, Runbook, Task, VmName};
 use super::steps;
@@ -17,6 +17,7 @@ pub(super) fn runbook(result: &WhatIf) -> Runbook {
         result.steps.as_ref().map_or(0, |steps| steps.single_and_automatic().1.len());
     let mut runbook = steps::runbook(result.checked(), purpose(result), automatic_count);
     runbook.notes.extend(reboot_status(result));
+    runbook.notes.extend(same_generation(result));
     runbook.maintenance_command = start_command(result);
     runbook.rebooted = result
         .rebooted()

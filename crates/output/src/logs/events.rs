@@ -29,7 +29,7 @@ enum Kind {
 }
 
 #[derive(Clone, Default)]
-struct Event<'a> {
+pub(super) struct Event<'a> {
     vm: &'a str,
     kind: Kind,
     time: Option<Time>,
@@ -40,10 +40,15 @@ struct Event<'a> {
     changes_datastore: bool,
 }
 
-pub(super) fn read(lines: &[&str], calendar: Calendar) -> Vec<Record> {
+/// Reads the events that `parse` recognizes.
+pub(super) fn read(
+    lines: &[&str],
+    calendar: Calendar,
+    parse: fn(&str) -> Option<Event<'_>>,
+) -> Vec<Record> {
     let (mut by_vm, mut after_last) = (BTreeMap::<&str, Vec<Event<'_>>>::new(), 0);
     for (index, line) in lines.iter().enumerate() {
-        if let Some(event) = hyper_v_event(line).or_else(|| vcenter_event(line)) {
+        if let Some(event) = parse(line) {
             let mut own_lines = lines[after_last..=index].iter().rev().take(MAX_LINES_BEFORE);
             let time = own_lines.find_map(|line| calendar.time(line));
             by_vm.entry(event.vm).or_default().push(Event { time, ..event });
@@ -122,7 +127,7 @@ fn migration(start: Option<Event<'_>>, end: &Event<'_>) -> Record {
 
 /// Parses an event of the source host. The target host also logs the end, but without the downtime,
 /// so that event is ignored.
-fn hyper_v_event(line: &str) -> Option<Event<'_>> {
+pub(super) fn hyper_v_event(line: &str) -> Option<Event<'_>> {
     let downtime = text_after(line, "blackout time of ").and_then(parse_duration);
     let (rest, kind) =
         if let Some((before, rest)) = line.split_once(" the live migration of virtual machine ") {
@@ -143,7 +148,7 @@ fn hyper_v_event(line: &str) -> Option<Event<'_>> {
 }
 
 /// Parses a vCenter event by the text before and after the VM's name.
-fn vcenter_event(line: &str) -> Option<Event<'_>> {
+pub(super) fn vcenter_event(line: &str) -> Option<Event<'_>> {
     const PATTERNS: [(&str, &str, Kind); 8] = [
         ("Migrating ", " off host ", Kind::Departure),
         ("Migrating ", " from ", Kind::Start),

@@ -21,6 +21,7 @@ mod events;
 mod libvirt;
 mod nova;
 mod overlap;
+mod progress;
 mod proxmox;
 mod record;
 mod tasks;
@@ -30,7 +31,7 @@ mod words;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use headroom_migration::calibration::{LoggedMigration, MigrationLog};
+use headroom_migration::calibration::{LogOrigin, LoggedMigration, MigrationLog};
 use headroom_model::base::sorting::sort_by;
 
 use record::{Outcome, Record};
@@ -53,15 +54,19 @@ pub fn read(text: &str) -> MigrationLog {
     let joined = join_wrapped_lines(text);
     let lines = Vec::from_iter(joined.iter().map(|line| &**line));
     let calendar = Calendar::new(&lines);
-    let mut records = [
-        proxmox::read(&lines, calendar),
-        libvirt::read(&lines),
-        nova::read(&lines, calendar),
-        esxi::read(&lines, calendar),
-        events::read(&lines, calendar),
-        tasks::read(&lines, calendar),
-    ]
-    .concat();
+    let mut records = Vec::new();
+    for (origin, mut found) in [
+        (LogOrigin::Proxmox, proxmox::read(&lines, calendar)),
+        (LogOrigin::Libvirt, libvirt::read(&lines)),
+        (LogOrigin::Libvirt, nova::read(&lines, calendar)),
+        (LogOrigin::Vsphere, esxi::read(&lines, calendar)),
+        (LogOrigin::HyperV, events::read(&lines, calendar, events::hyper_v_event)),
+        (LogOrigin::Vsphere, events::read(&lines, calendar, events::vcenter_event)),
+        (LogOrigin::Vsphere, tasks::read(&lines, calendar)),
+    ] {
+        found.iter_mut().for_each(|record| record.migration.origin = Some(origin));
+        records.append(&mut found);
+    }
     overlap::merge_repeats(&mut records);
     overlap::set_sharing(&mut records);
     let count = |outcome| records.iter().filter(|record| record.outcome == outcome).count();

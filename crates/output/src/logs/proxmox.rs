@@ -2,6 +2,7 @@
 //!
 //! A task times its disk copies, so its memory copy still counts.
 
+use super::progress::Progress;
 use std::time::Duration;
 
 use headroom_model::settings::transport::TransportOption;
@@ -55,6 +56,7 @@ struct Task {
     copy_start: Option<Time>,
     /// The time of the latest line about the memory copy.
     copy_end: Option<Time>,
+    progress: Progress,
     /// The start of a disk copy that is under way.
     disk_start: Option<Time>,
     /// The duration of its disk copies, which its total excludes.
@@ -83,7 +85,7 @@ impl Task {
             // Up to version 6: “(transferred 238587094, remaining 4045824000), total 4312604672)”.
             migration.sent = bytes_after(line, "transferred ");
             migration.memory = bytes_after(line, "total ");
-            (self.is_live, self.copy_end) = (true, calendar.time(line));
+            self.note_progress(calendar.time(line));
         } else if let Some(rest) =
             text_after(line, "transferred ").filter(|_| line.contains("VM-state"))
         {
@@ -93,7 +95,7 @@ impl Task {
             let mut sizes = sizes.split(" of ").map(parse_size);
             migration.sent = sizes.next().flatten().or(migration.sent);
             migration.memory = sizes.next().flatten().or(migration.memory);
-            (self.is_live, self.copy_end) = (true, calendar.time(line));
+            self.note_progress(calendar.time(line));
         } else if let Some(rest) = text_after(line, "- downtime ") {
             // Proxmox VE logs the downtime only after the switch to the target.
             migration.downtime = parse_duration(rest);
@@ -107,6 +109,14 @@ impl Task {
             return true;
         }
         false
+    }
+
+    /// Follows a line with the amount sent.
+    fn note_progress(&mut self, time: Option<Time>) {
+        (self.is_live, self.copy_end) = (true, time);
+        if let Some((time, sent)) = time.zip(self.record.migration.sent) {
+            self.progress.add(time, sent);
+        }
     }
 
     fn read_disk_copy(&mut self, line: &str, calendar: Calendar) {
@@ -126,6 +136,7 @@ impl Task {
         let until_end = |start: Option<Time>| start.zip(start?.until(self.copy_end?));
         record.migration.copying =
             until_end(self.copy_start).map(|(_, time)| time).filter(|time| !time.is_zero());
+        record.migration.sending_rate = self.progress.rate();
         record.period = until_end(self.copy_start);
         if self.has_untimed_disks && record.outcome == Outcome::Completed {
             record.outcome = Outcome::Storage;

@@ -1,5 +1,7 @@
 //! The facts about hosts and VMs for which a platform refuses a migration.
 
+use headroom_model::base::Interner;
+use headroom_model::settings::processors::{compatibility_mode, generation_key, processors};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -14,6 +16,11 @@ pub(super) struct MoveNeeds {
     limits: Arc<BTreeMap<usize, AccessLimits>>,
     /// For each host with older software, the number of newer versions in the cluster.
     ages: Arc<BTreeMap<String, u32>>,
+    /// The number of each host group's CPU generation. It is empty unless the generations differ, and
+    /// the plan does not specify whether a compatibility mode hides that.
+    generations: Arc<[Option<usize>]>,
+    /// The platform's name for that mode.
+    cpu_mode: &'static str,
 }
 
 impl MoveNeeds {
@@ -23,7 +30,19 @@ impl MoveNeeds {
             ages.flat_map(|age| age.hosts.iter().map(|host| (host.clone(), age.newer_versions)));
         let limited = plan.vms.iter().enumerate().filter(|(_, vm)| vm.limited_by.needs_steps());
         let limits = limited.map(|(group, vm)| (group, vm.limited_by.clone()));
-        MoveNeeds { limits: Arc::new(inserted(limits)), ages: Arc::new(inserted(ages)) }
+        let is_open = plan.policy.processor_compatibility.is_none() && processors(plan).len() > 1;
+        let mut keys = Interner::default();
+        let generations = plan
+            .hosts
+            .iter()
+            .filter(|_| is_open)
+            .map(|host| Some(keys.insert_full(generation_key(host.processor.as_deref()?)).0));
+        MoveNeeds {
+            limits: Arc::new(inserted(limits)),
+            ages: Arc::new(inserted(ages)),
+            generations: generations.collect(),
+            cpu_mode: compatibility_mode(plan.platform),
+        }
     }
 }
 
@@ -42,6 +61,21 @@ impl Cluster {
     pub(super) fn software_age(&self, host: HostIndex) -> u32 {
         let ages = &self.move_needs.ages;
         if ages.is_empty() { 0 } else { ages.get(&self.host_name(host)).copied().unwrap_or(0) }
+    }
+
+    /// The platform's name for its CPU compatibility mode.
+    pub fn cpu_mode(&self) -> &'static str {
+        self.move_needs.cpu_mode
+    }
+
+    /// Whether the CPU generations differ, and the plan does not specify the compatibility mode.
+    pub fn has_open_cpu_mode(&self) -> bool {
+        !self.move_needs.generations.is_empty()
+    }
+
+    /// A host's CPU generation, if the compatibility mode is open.
+    pub(super) fn open_generation(&self, host: HostIndex) -> Option<usize> {
+        *self.move_needs.generations.get(self.host(host).group)?
     }
 
     pub(super) fn has_one_software_version(&self) -> bool {

@@ -2,7 +2,8 @@
 //!
 //! A running or saved VM needs a compatible CPU on the target. A restart does not. Within one vendor,
 //! a VM without compatibility mode moves to a newer generation, but not to an older one. A plan does not
-//! say which is newer, so such a move needs a check. A host with older software is avoided in the same way.
+//! say which is newer, so such a move needs a check. If the plan does not specify the mode, only drains avoid
+//! other generations. A host with older software is avoided in the same way.
 //!
 //! Invariant: only the running claim of a unit is restricted, so failure analysis is unaffected.
 
@@ -34,6 +35,8 @@ pub(super) fn cpu_classes(plan: &Plan) -> Vec<[Option<u32>; 2]> {
 pub enum CpuFit {
     /// It can.
     Compatible,
+    /// It can if the VM uses compatibility mode, which the plan does not specify.
+    NeedsMode,
     /// Only the generation differs, so it can if the target is the newer one.
     NeedsCheck,
     /// The vendors differ.
@@ -64,8 +67,12 @@ impl Cluster {
     pub fn cpu_fit(&self, vm: VmIndex, from: HostIndex, to: HostIndex) -> CpuFit {
         let vm = &self.vms[vm];
         let vendors = self.host(from).cpu_vendor.zip(self.host(to).cpu_vendor);
-        if !vm.moves_running || self.have_compatible_cpus(from, to) {
+        let generations = self.open_generation(from).zip(self.open_generation(to));
+        if !vm.moves_running {
             CpuFit::Compatible
+        } else if self.have_compatible_cpus(from, to) {
+            let is_hidden = vm.has_cpu_compatibility || generations.is_none_or(|(a, b)| a == b);
+            if is_hidden { CpuFit::Compatible } else { CpuFit::NeedsMode }
         } else if vendors.is_some_and(|(from, to)| from != to) {
             CpuFit::Incompatible
         } else if vm.has_cpu_compatibility {
@@ -105,7 +112,7 @@ impl Cluster {
         if self.has_one_host_class() {
             return Cow::Borrowed(self);
         }
-        Cow::Owned(self.restricted_by_cpu(placement, &[]))
+        Cow::Owned(self.restricted_by_cpu(placement, |_| CpuFit::NeedsMode))
     }
 
     /// The same for drains. A unit that the compatible hosts cannot take may use the other CPU
@@ -115,7 +122,7 @@ impl Cluster {
         placement: &Placement,
         leaving: &[HostIndex],
     ) -> Cow<'_, Cluster> {
-        if self.has_one_host_class() {
+        if self.has_one_host_class() && !self.has_open_cpu_mode() {
             return Cow::Borrowed(self);
         }
         let memory = |unit: UnitIndex| self.kind_of(unit).running.demand[Dimension::Memory];
@@ -139,7 +146,9 @@ impl Cluster {
             sort_by_key(units, |unit| -memory(*unit));
             for unit in units.iter().copied() {
                 let fit = |host: HostIndex| self.unit_cpu_fit(unit, home, host);
-                if self.hosts_in_service().all(|host| fit(host) != CpuFit::NeedsCheck) {
+                let is_certain =
+                    |host| matches!(fit(host), CpuFit::Compatible | CpuFit::Incompatible);
+                if self.hosts_in_service().all(is_certain) {
                     continue;
                 }
                 let takes = |host: &HostIndex| {
@@ -155,7 +164,9 @@ impl Cluster {
                 }
             }
         }
-        Cow::Owned(self.restricted_by_cpu(placement, &unfitting))
+        Cow::Owned(self.restricted_by_cpu(placement, |unit| {
+            if unfitting.contains(&unit) { CpuFit::NeedsCheck } else { CpuFit::Compatible }
+        }))
     }
 
     fn has_one_host_class(&self) -> bool {
@@ -164,23 +175,26 @@ impl Cluster {
         classes.all(|other| Some(other) == first) && self.has_one_software_version()
     }
 
-    /// Restricts each unit to compatible CPUs. The `checked` ones may use other generations too.
-    fn restricted_by_cpu(&self, placement: &Placement, checked: &[UnitIndex]) -> Cluster {
+    /// Restricts each unit to the hosts whose CPUs fit at least as well as `worst_fit` allows.
+    fn restricted_by_cpu(
+        &self,
+        placement: &Placement,
+        worst_fit: impl Fn(UnitIndex) -> CpuFit,
+    ) -> Cluster {
         let mut cluster = self.clone();
         let mut cache = BTreeMap::new();
         for unit in self.unit_indices().filter(|unit| self.needs_compatible_cpu(*unit)) {
             let Some(home) = placement.host_of(unit) else {
                 continue;
             };
-            let processor = self.host(home).processor;
-            if processor.is_none() && self.has_one_software_version() {
+            let processor = (self.host(home).processor, self.open_generation(home));
+            if processor == (None, None) && self.has_one_software_version() {
                 continue;
             }
             let mut running = self.unit(unit).vms.iter().map(|vm| &self.vms[*vm]);
             let crosses_generations =
                 running.all(|vm| vm.has_cpu_compatibility || !vm.moves_running);
-            let worst =
-                if checked.contains(&unit) { CpuFit::NeedsCheck } else { CpuFit::Compatible };
+            let worst = worst_fit(unit);
             let kind = self.unit(unit).kind;
             let restrict =
                 || cluster.restrict_kind(kind, |host| self.unit_cpu_fit(unit, home, host) <= worst);

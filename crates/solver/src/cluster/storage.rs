@@ -71,6 +71,8 @@ pub struct Storage {
     pub vms: u64,
     /// The hosts of Ceph's monitors, if the plan specifies them.
     pub monitors: Option<Vec<HostIndex>>,
+    /// Those of them whose monitor is down.
+    pub stopped_monitors: Vec<HostIndex>,
     /// Whether Ceph has another monitor in a location that does not fail with any host.
     pub has_outside_monitor: bool,
 }
@@ -91,6 +93,8 @@ pub struct Holder {
     pub domain: u32,
     /// Whether it serves its data. An offline host does not, nor on some storage does a host in maintenance.
     pub is_up: bool,
+    /// Whether it has a drive that is down. It then does not count as up, and its copies are not rebuilt.
+    pub has_drive_down: bool,
 }
 
 /// The demand of VM disks on one pool. The fields are described in [`Storage`].
@@ -169,7 +173,8 @@ pub(super) fn storage_pools(plan: &Plan, policy: &EffectivePolicy) -> Vec<Storag
             is_needed: usage.is_needed || plan.pools.is_empty(),
             vms,
             monitors: (kind == StorageKind::Ceph && plan.specifies_monitors())
-                .then(|| monitor_hosts(plan)),
+                .then(|| monitor_hosts(plan, |_| true)),
+            stopped_monitors: monitor_hosts(plan, |host| host.ceph_monitor_down),
             has_outside_monitor: kind == StorageKind::Ceph
                 && plan.storage.tie_breaker == Some(true),
         })
@@ -194,16 +199,12 @@ fn mirror_location(
     )
 }
 
-fn monitor_hosts(plan: &Plan) -> Vec<HostIndex> {
-    let flags = plan
-        .hosts
-        .iter()
-        .flat_map(|group| std::iter::repeat_n(group.ceph_monitor, group.count as usize));
-    (0..)
-        .zip(flags)
-        .filter(|(_, flag)| *flag == Some(true))
-        .map(|(index, _)| HostIndex(index))
-        .collect()
+/// The hosts with a Ceph monitor, among the selected ones.
+fn monitor_hosts(plan: &Plan, is_selected: fn(&HostGroup) -> bool) -> Vec<HostIndex> {
+    let hosts =
+        plan.hosts.iter().flat_map(|group| std::iter::repeat_n(group, group.count as usize));
+    let monitors = (0..).zip(hosts).filter(|(_, host)| host.ceph_monitor == Some(true));
+    monitors.filter(|(_, host)| is_selected(host)).map(|(index, _)| HostIndex(index)).collect()
 }
 
 /// Returns the policy's failure unit if every restartable VM lists a replica outside its own fault
@@ -341,7 +342,8 @@ fn storage_hosts(
             drives: drives.unwrap_or(0),
             drive,
             domain: domain.unwrap_or(domain_count + index),
-            is_up: serves_data(kind, group.state),
+            is_up: serves_data(kind, group.state) && !group.drives_down,
+            has_drive_down: group.drives_down,
         })
     };
     (0..).zip(hosts).filter_map(holder).collect()

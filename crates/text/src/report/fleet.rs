@@ -4,6 +4,8 @@
 //! table's values and the sizes of the VMs and hosts, so that a later export can be compared
 //! without the plans.
 
+use headroom_model::edit::planned;
+use headroom_model::units::excerpt;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
@@ -65,6 +67,8 @@ pub struct FleetCluster {
     pub data: Option<u32>,
     /// When its inventory was taken.
     pub inventory_date: Option<InventoryDate>,
+    /// The hosts that are only planned.
+    pub planned_hosts: Vec<String>,
     /// The number of hosts.
     pub host_count: u64,
     /// The number of VMs.
@@ -136,6 +140,7 @@ impl FleetCluster {
                 plan.vms.iter().filter_map(|vm| Some((vm.name.clone(), vm.contact.clone()?))),
             ),
             inventory_date: plan.inventory_date,
+            planned_hosts: planned::hosts(plan).into_iter().map(str::to_owned).collect(),
             host_count: plan.host_count(),
             vm_count: plan.vm_count(),
             ..FleetCluster::unanswered(name, unassessed_reason(analysis))
@@ -177,6 +182,7 @@ impl FleetCluster {
             votes: None,
             data: None,
             inventory_date: None,
+            planned_hosts: Vec::new(),
             host_count: 0,
             vm_count: 0,
             hosts: BTreeMap::new(),
@@ -215,11 +221,22 @@ impl FleetCluster {
             number(self.data),
             count(self.host_count),
             count(self.vm_count),
-            match self.reason.as_str() {
+            self.with_planned_hosts(match self.reason.as_str() {
                 "" => self.verdict.clone(),
                 reason => format!("{} {reason}", self.verdict),
-            },
+            }),
         ]
+    }
+
+    /// Adds the planned hosts to a note about a cluster that passes with them.
+    pub fn with_planned_hosts(&self, note: String) -> String {
+        if self.planned_hosts.is_empty()
+            || !self.summary_status().is_some_and(SummaryStatus::recovers)
+        {
+            return note;
+        }
+        let names = list(self.planned_hosts.iter().map(|name| excerpt(name)), 4);
+        format!("{note} This includes the planned hardware of {names}.").trim_start().to_owned()
     }
 
     /// The cells of a short row with any second plan, in the order of [`BRIEF_HEADERS`]. `is_lower_bound` applies to
@@ -238,7 +255,7 @@ impl FleetCluster {
             more_vms = format!("0 → {} × {}", count(after.more_vms.into()), after.size.memory);
             note = format!("{}.", after.fix);
         } else if let Some(success) = self.summary.as_ref().and_then(Summary::success) {
-            note = success.caveats();
+            note = self.with_planned_hosts(success.caveats());
         }
         let memory = self.memory_percent.map_or("–".to_owned(), |percent| format!("{percent}%"));
         vec![

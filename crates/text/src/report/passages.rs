@@ -45,7 +45,8 @@ pub fn manual_restart(vm: &str, to: &str) -> String {
 pub(crate) fn preparation_clause(preparation: Preparation, vms: &str) -> String {
     match preparation {
         Preparation::EjectImage => format!("eject the ISO image of {vms}"),
-        Preparation::CheckCpu => format!("check the target's CPU for {vms}"),
+        Preparation::CheckCpu(mode) => format!("use {mode} or check the target's CPU for {vms}"),
+        Preparation::CheckCpuMode(mode) => format!("use {mode} for {vms}"),
         Preparation::DeleteSnapshots => format!("delete the local snapshots of {vms}"),
         Preparation::UpdateTarget => format!("update the target host of {vms}"),
         Preparation::CopyCertificates => format!("copy the certificates of {vms}"),
@@ -74,7 +75,11 @@ pub(crate) fn preparation_reason(preparation: Preparation) -> &'static str {
             "Proxmox VE does not migrate a container with a bind mount. Check that every node has \
              the directory, and add shared=1 to the mount point."
         }
-        Preparation::CheckCpu => {
+        Preparation::CheckCpuMode(_) => {
+            "The target has another CPU generation, and a running VM may depend on features that it \
+             lacks. A change of this setting takes effect only when the VM starts."
+        }
+        Preparation::CheckCpu(_) => {
             "Without compatibility mode, a VM migrates to a newer CPU, but not to an older one. If the \
              target's is older, move the VM while it is off."
         }

@@ -7,6 +7,7 @@ pub mod maintenance_mode;
 mod new_hosts;
 mod sizes;
 
+use headroom_analysis::advice::fixes::Action;
 use headroom_analysis::advice::moves::{Move, MoveMethod};
 use headroom_analysis::what_if::prerequisites::Prerequisite;
 use headroom_analysis::what_if::{NewVmHosts, Steps, WhatIf};
@@ -15,11 +16,13 @@ use headroom_migration::mobility::Preparation;
 use headroom_model::base::words::{counted, list};
 use headroom_model::units::{count, duration, excerpt};
 
+use super::advice::FixText;
 use super::blocks::{Block, Table, TextSection};
 use super::brief::follows_from_capacity;
 use super::migration::answer::slowest_move;
 use super::passages::{method, preparation_clause};
 use super::words::{host_counts, unit_name};
+pub use cautions::same_generation;
 use instructions::Instruction;
 
 /// Maximum number of VMs that a sentence names.
@@ -45,6 +48,20 @@ pub fn overload(result: &WhatIf) -> Option<String> {
 /// The prerequisites of the changes, each as a clause that follows "if you".
 pub fn conditions(result: &WhatIf) -> Vec<String> {
     result.prerequisites().iter().map(|prerequisite| clause(result, prerequisite)).collect()
+}
+
+/// The steps beyond the changes themselves, in the same form. They include the remedy.
+pub fn further_steps(result: &WhatIf) -> Vec<String> {
+    let prerequisites = result.further_prerequisites();
+    let clauses = prerequisites.iter().map(|prerequisite| clause(result, prerequisite));
+    result.remedy().map(remedy_clause).into_iter().chain(clauses).collect()
+}
+
+/// The title of a fix is an instruction, so it starts with a verb.
+fn remedy_clause(fix: &Action) -> String {
+    let title = FixText::new(fix).title;
+    let mut letters = title.chars();
+    letters.next().map(|first| first.to_ascii_lowercase()).into_iter().chain(letters).collect()
 }
 
 fn clause(result: &WhatIf, prerequisite: &Prerequisite) -> String {

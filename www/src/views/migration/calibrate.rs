@@ -35,10 +35,11 @@ pub fn open(page: Page<'_>) -> Callback<MouseEvent> {
 
 /// Renders the log input next to the list of supported logs.
 pub fn calibrate(page: Page<'_>) -> Html {
+    let plan_id = AttrValue::from(page.model.document().id.to_string());
     let results = page.link("migration", html! { "See the new times" });
     html! {
         <div class="split">
-            <Calibration dispatch={page.dispatch.clone()} {results} />
+            <Calibration key={plan_id.to_string()} plan_id={plan_id.clone()} dispatch={page.dispatch.clone()} {results} />
             { supported_logs_card(page.model.plan().platform_facts().move_tool, page.go_to("migration")) }
         </div>
     }
@@ -61,8 +62,8 @@ fn supported_logs_card(tool: MoveTool, onclick: Callback<MouseEvent>) -> Html {
 const MAX_SIZE_FIELDS: usize = 8;
 
 thread_local! {
-    /// The pasted log, which outlasts a visit to another view.
-    static PASTED: RefCell<AttrValue> = RefCell::default();
+    /// The ID of a plan and the log that was pasted for it, which outlasts a visit to another view.
+    static PASTED: RefCell<(AttrValue, AttrValue)> = RefCell::default();
 }
 
 #[derive(Clone, PartialEq)]
@@ -84,6 +85,7 @@ fn parse_size(text: &str) -> Option<Memory> {
 
 #[derive(Properties, PartialEq)]
 struct CalibrationProps {
+    plan_id: AttrValue,
     dispatch: Callback<Action>,
     /// A link to the calibrated times.
     results: Html,
@@ -92,7 +94,10 @@ struct CalibrationProps {
 #[component]
 fn Calibration(props: &CalibrationProps) -> Html {
     let shown_plan = use_context::<ShownPlan>();
-    let log = use_state(|| PASTED.with_borrow(AttrValue::clone));
+    let log = use_state(|| {
+        let (plan_id, log) = PASTED.with_borrow(Clone::clone);
+        if plan_id == props.plan_id { log } else { AttrValue::default() }
+    });
     let sizes = use_state(Sizes::new);
     let step = use_state(|| CalibrationStep::Editing);
     let request = match &*step {
@@ -105,10 +110,11 @@ fn Calibration(props: &CalibrationProps) -> Html {
     let learned = response.value.as_deref().filter(|_| is_submitted && !response.is_loading);
     let oninput = {
         let (log, sizes, step) = (log.setter(), sizes.setter(), step.setter());
+        let plan_id = props.plan_id.clone();
         Callback::from(move |event: InputEvent| {
             let text =
                 AttrValue::from(event.target_unchecked_into::<HtmlTextAreaElement>().value());
-            PASTED.set(text.clone());
+            PASTED.set((plan_id.clone(), text.clone()));
             log.set(text);
             sizes.set(Sizes::new());
             step.set(CalibrationStep::Editing);

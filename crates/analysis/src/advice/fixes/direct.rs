@@ -12,7 +12,7 @@ use headroom_assess::assess::checks::cpu::{
     MAX_VCPUS_PER_CORE, UNLIMITED_VCPUS_PER_CORE, uses_default_ratio, vcpus_and_cores,
     vcpus_by_load,
 };
-use headroom_assess::assess::checks::{Check, support};
+use headroom_assess::assess::checks::{Check, fencing, support};
 use headroom_assess::assess::checks::{
     CheckState, Summary, decisive_guess, impossible_overcommit, tiering,
 };
@@ -23,7 +23,7 @@ use headroom_model::edit::rooms::survives_one_room;
 use headroom_model::model::Scheduler;
 use headroom_model::model::{
     Assumable, CheckKind, FailureUnit, HostState, ImportNote, NoteResult, Plan, Power, Priority,
-    StorageKind, WitnessPlace,
+    StorageKind, WitnessPlace, member_name,
 };
 use headroom_model::units::CpuRatio;
 use headroom_solver::cluster::Location;
@@ -69,6 +69,15 @@ pub(super) fn remove_obstacles(draft: &mut Draft, current: &PlanEvaluation, goal
     if goal == Goal::All {
         draft.edit(add_disk_space);
     }
+    if current.summary.state(CheckKind::Storage) == CheckState::Fail {
+        draft.edit(repair_storage);
+    }
+    draft.edit(|plan| {
+        let [up, down] = fencing::unfenced(plan, &current.assessment.cluster)?;
+        let policy = &mut plan.policy;
+        (policy.fencing_min_healthy, policy.fencing_max_unhealthy) = (Some(up), Some(down));
+        Some(Fix::LowerMinHealthy(up))
+    });
     if draft.plan().specifies_monitors() {
         draft.parts.extend(add_monitors(
             draft.plan(),
@@ -384,6 +393,16 @@ fn restore_hosts(plan: &mut Plan, cluster: &Cluster) -> Option<Fix> {
     let hosts = cluster.host_indices().filter(|host| groups.contains(&cluster.host(*host).group));
     let hosts = hosts.map(|host| cluster.host_name(host)).collect();
     (!vms.is_empty()).then_some(Fix::RestoreHosts { hosts, vms })
+}
+
+/// Records that no drive and no Ceph monitor is down any more.
+fn repair_storage(plan: &mut Plan) -> Option<Fix> {
+    let mut names = Vec::new();
+    for host in plan.hosts.iter_mut().filter(|host| host.drives_down || host.ceph_monitor_down) {
+        (host.drives_down, host.ceph_monitor_down) = (false, false);
+        names.extend((0..host.count).map(|member| member_name(&host.name, host.count, member)));
+    }
+    (!names.is_empty()).then_some(Fix::RepairStorage(names))
 }
 
 /// Records that the absent hosts store no data any more.

@@ -55,6 +55,10 @@ pub enum Fix {
     AwaitRebuild(Vec<String>),
     /// Restore the redundancy of the volumes with these names.
     RepairVolumes(Vec<String>),
+    /// Repair the drives and start the Ceph monitors that are down on the hosts with these names.
+    RepairStorage(Vec<String>),
+    /// Let KubeVirt's node health check fence hosts while this many are up.
+    LowerMinHealthy(u32),
     /// Add this much space to the shared datastores.
     AddDiskSpace(DiskSpace),
     /// Add this much memory to each host in service.
@@ -357,6 +361,8 @@ impl Fix {
             | Fix::EnlargeControlPlane(_)
             | Fix::AddWitnessNode
             | Fix::RepairVolumes(_)
+            | Fix::RepairStorage(_)
+            | Fix::LowerMinHealthy(_)
             | Fix::ConfirmProtection(_)
             | Fix::ConfirmVersion(_)
             | Fix::ReplaceTwoNode => setting,

@@ -6,6 +6,7 @@
 //! Invariant: an action counts as a fix only if no check fails or gets worse, and it is not harmful
 //! to apply.
 
+use headroom_model::model::ImportNote;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -112,7 +113,7 @@ pub(super) fn free_actions(
     planner.seeks_room = seeks_room;
     // The plan has no real placement, so a passing one changes nothing in the cluster. But a
     // scheduler that ignores memory passes only by chance.
-    if current.assessment.spread_concern().is_some() {
+    if current.assessment.spread_concern().is_some() && !planner.awaits_host() {
         let mode = current.assessment.simulator.effective.scheduler;
         let first = mode.counts_vms().then_some(Method::Mode);
         for method in first.into_iter().chain([Method::Moves]) {
@@ -172,7 +173,16 @@ impl<'a> ActionPlanner<'a> {
         }
     }
 
+    /// Whether a host that the import could not read may make every action unnecessary.
+    fn awaits_host(&self) -> bool {
+        self.current.summary.status == SummaryStatus::Unconfirmed
+            && self.baseline.plan.import_notes.iter().any(ImportNote::reports_unread_host)
+    }
+
     fn run(&mut self) {
+        if self.awaits_host() {
+            return;
+        }
         // A third host would also give the vote, so both are offered.
         if control_plane::lacks_witness_node(self.baseline.plan, &self.current.assessment) {
             self.run_after(control_plane::add_witness_node);

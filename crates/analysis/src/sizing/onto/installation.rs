@@ -294,6 +294,8 @@ fn reinstalled(host: &HostGroup, owner: &Plan, plan: &Plan) -> HostGroup {
         drive_size: host.drive_size.or(owner.storage.drive_size).filter(|_| has_drives),
         votes: None,
         failover_only: false,
+        ceph_monitor_down: false,
+        drives_down: false,
         ..host.clone()
     }
 }

@@ -81,6 +81,9 @@ pub(super) fn check(plan: &Plan, cluster: &Cluster, gaps: &HaGaps) -> Check {
             "No VM is protected by HA, so none restarts after a host failure.",
         );
     }
+    if let Some(unfenced) = super::fencing::check(plan, cluster) {
+        return unfenced;
+    }
     let (unprotected, all_unprotected) = unprotected_vms(plan, cluster);
     if all_unprotected && plan.services.is_empty() {
         return result(

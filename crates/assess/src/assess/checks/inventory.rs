@@ -4,9 +4,11 @@ use headroom_model::base::code;
 use headroom_model::base::words::{counted, vms};
 use headroom_model::model::{CheckKind, HostState, ImportNote, NoteResult, Plan};
 use headroom_model::settings::EffectivePolicy;
+use headroom_model::settings::choices::Choice;
 use headroom_model::units::Memory;
 
 use super::check::was_read;
+use super::summary::Exemption;
 use super::{Check, CheckState};
 use crate::assess::Assessment;
 
@@ -47,7 +49,7 @@ pub(super) fn check(assessment: &Assessment) -> Check {
         check.state = CheckState::Assumed;
         check = check.and("The platform is assumed.");
     }
-    check
+    check.and(assessment.findings.planned_hosts.as_deref().unwrap_or_default())
 }
 
 /// The plan's notes. Those about stopped VMs take effect if the plan counts such VMs.
@@ -99,10 +101,45 @@ pub(super) fn guessed_platform(plan: &Plan) -> Option<&'static str> {
     is_guessed.then(|| plan.platform.facts().name)
 }
 
-/// Whether the plan has no VMs although its export is known to be incomplete.
-pub(super) fn is_missing_all_vms(assessment: &Assessment) -> bool {
+/// Whether the VMs or hosts that the import could not read may give the plan a status.
+pub(super) fn may_lift(assessment: &Assessment, exemption: Exemption) -> bool {
     let is_incomplete = |note: &ImportNote| {
         note.code == Some(code::INCOMPLETE.into()) && note.result != NoteResult::Read
     };
     assessment.cluster.vms.is_empty() && assessment.findings.notes.iter().any(is_incomplete)
+        || exemption == Exemption::Standalone && lacks_host(assessment)
+}
+
+fn lacks_host(assessment: &Assessment) -> bool {
+    assessment.findings.notes.iter().any(ImportNote::reports_unread_host)
+}
+
+/// Makes the failures unconfirmed that a host which was not read could prevent.
+pub(super) fn doubt_failures(assessment: &Assessment, checks: &mut [Check]) {
+    if !lacks_host(assessment) {
+        return;
+    }
+    let is_reported = |kind: CheckKind| {
+        let mut notes = assessment.findings.notes.iter();
+        notes.any(|note| note.check == kind && note.result == NoteResult::Failed)
+    };
+    let is_failure = |check: &&mut Check| {
+        check.state == CheckState::Fail
+            || check.state == CheckState::Unconfirmed && check.effect.is_some()
+    };
+    for check in checks.iter_mut().filter(is_failure) {
+        let depends_on_hosts = match check.kind {
+            CheckKind::Ha | CheckKind::Inventory => false,
+            CheckKind::Storage => assessment.findings.has_storage_on_hosts,
+            _ => true,
+        };
+        if depends_on_hosts && !is_reported(check.kind) {
+            let finding = format!(
+                "A host could not be read, and the {} check fails without it.",
+                check.kind.word().phrase
+            );
+            let doubt = Check::new(check.kind, CheckState::Unconfirmed, finding);
+            *check = doubt.serious().and(check.reason());
+        }
+    }
 }

@@ -7,6 +7,7 @@ mod access;
 mod capacity;
 mod check;
 pub mod cpu;
+pub mod fencing;
 mod ha;
 mod inventory;
 mod labels;
@@ -33,6 +34,8 @@ use headroom_model::base::access_gap::AccessGap;
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
 use headroom_model::base::words::capitalized;
+use headroom_model::edit::planned;
+use headroom_model::model::StorageKind;
 use headroom_model::model::{CheckKind, ImportNote, MemoryBasis, NoteResult, Plan};
 use headroom_model::settings::Effort;
 use headroom_model::settings::choices::Choice;
@@ -68,6 +71,8 @@ pub struct Findings {
     notes: Vec<ImportNote>,
     /// The name of the platform, if the import guessed it.
     guessed_platform: Option<&'static str>,
+    /// The sentence about the planned hosts, unless an import note has it.
+    planned_hosts: Option<String>,
     /// Whether HA may enforce the affinity rules that were imported as soft.
     may_enforce_affinity: bool,
     /// The problems that report an exceeded platform limit.
@@ -108,8 +113,11 @@ pub struct Findings {
     pub(super) conflict: Option<(Vec<HostIndex>, BlockingRules)>,
     /// The sentence about a default host reserve, if the VMs would fit with a smaller one.
     assumed_reserve: Option<String>,
+    /// Whether the result holds without the empty hosts that differ from the others.
+    has_dismissed_hosts: bool,
     assumes_two_node: bool,
     has_two_fenced_nodes: bool,
+    has_storage_on_hosts: bool,
 }
 
 impl Findings {
@@ -119,12 +127,14 @@ impl Findings {
         Findings {
             notes: inventory::effective_notes(plan),
             guessed_platform: inventory::guessed_platform(plan),
+            planned_hosts: planned::sentence(plan).filter(|_| !planned::has_finding(plan)),
             may_enforce_affinity: rules::may_enforce_affinity(plan),
             has_labels: plan.required_labels().next().is_some() || !plan.open_labels().is_empty(),
             required_labels: labels::requirement(plan),
             limits: limits.cloned().collect(),
             assumes_two_node: plan.assumes_two_node(),
             has_two_fenced_nodes: plan.has_two_fenced_nodes(),
+            has_storage_on_hosts: plan.storage.kind.is_some_and(StorageKind::is_on_hosts),
             counts_configured_memory: plan.platform.overcommits_memory()
                 && plan.policy.memory_basis != Some(MemoryBasis::Consumed),
             warnings: problems.iter().map(|problem| problem.code.0).collect(),
@@ -135,6 +145,9 @@ impl Findings {
     /// Updates the inputs that depend on where VMs run.
     pub(super) fn relocate(&mut self, plan: &Plan, cluster: &Cluster) {
         self.notes = inventory::effective_notes(plan);
+        if self.has_dismissed_hosts {
+            self.dismiss_differing_hosts();
+        }
         self.limits.retain(|problem| problem.code.0 != code::HOST_VCPU_LIMIT);
         self.limits.extend(validate::running_vcpus(plan, cluster));
     }
@@ -145,6 +158,12 @@ impl Findings {
             return Findings { warnings: self.warnings.clone(), ..Findings::new(plan, &[]) };
         }
         Findings::new(plan, &validate::check(plan).problems)
+    }
+
+    /// Drops the notes about hosts that only differ from the others.
+    pub(super) fn dismiss_differing_hosts(&mut self) {
+        self.notes.retain(|note| !note.questions_differing_hosts());
+        self.has_dismissed_hosts = true;
     }
 
     /// Makes the notes about hosts that may not belong to the cluster acceptable to a job.
@@ -201,7 +220,8 @@ impl Assessment {
         };
         let mut checks: Vec<Check> = CheckKind::ALL.iter().map(check).collect();
         restart::reconcile(self, &mut checks);
-        if let Some(exemption) = exemption.filter(|_| !inventory::is_missing_all_vms(self)) {
+        inventory::doubt_failures(self, &mut checks);
+        if let Some(exemption) = exemption.filter(|it| !inventory::may_lift(self, *it)) {
             return Summary::exempt(checks, exemption);
         }
         let rests_on_placement = self.basis != Basis::Given

@@ -19,6 +19,9 @@ use crate::scheduler::{Evidence, Prediction, PredictionKind, RestartState, restr
 const RESERVATION_NOTE: &str =
     "vSphere HA admits a VM by its reservation plus overhead, not by its configured memory.";
 
+const ORDER_NOTE: &str = "The plan does not specify the order, so the worst start order counts. Import the \
+    cluster to check its real order.";
+
 const VERSION_NOTE: &str = "It depends on the version, because pve-ha-manager counts guests outside HA only since 5.1.2. \
     Choose your version as the platform, or collect the cluster with the current proxmox-ve.sh.";
 
@@ -34,9 +37,7 @@ pub(super) fn check(plan: &Plan, assessment: &Assessment) -> Check {
     let new_check = |finding: &str| Check::new(CheckKind::Restart, state, finding);
     let scheduler = simulator.effective.scheduler;
     let name = scheduler.word().phrase;
-    let order_note = simulator.start_order_assumption().map_or_else(String::new, |assumption| {
-        format!("The plan does not specify the order, so {assumption} counts. Import the cluster to check its real order.")
-    });
+    let order_note = if simulator.assumes_start_order() { ORDER_NOTE } else { "" };
     let check = match (&result.finding, result.evidence) {
         (Some(prediction), _) => describe_failure(assessment, prediction, state).and(order_note),
         (_, Evidence::NothingToRestart) => return new_check("No VM has to restart."),
@@ -55,7 +56,7 @@ pub(super) fn check(plan: &Plan, assessment: &Assessment) -> Check {
             new_check("Every VM restarts in any order, with any scheduler that checks capacity.")
         }
         (_, Evidence::Guarantee) => new_check("Every VM restarts in any order."),
-        (_, Evidence::Simulation) if simulator.takes_worst_order() => {
+        (_, Evidence::Simulation) if simulator.assumes_start_order() => {
             new_check(&format!("Every VM restarts with {name}, even in the worst start order."))
                 .and(missing_rules_warning(plan, assessment))
         }
@@ -66,7 +67,6 @@ pub(super) fn check(plan: &Plan, assessment: &Assessment) -> Check {
         }
         (_, Evidence::Simulation) => {
             new_check(&format!("Every VM restarts in a simulation of {name}."))
-                .and(order_note)
                 .and(missing_rules_warning(plan, assessment))
         }
         (_, Evidence::NotModeled)

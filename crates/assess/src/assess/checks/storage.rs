@@ -50,7 +50,7 @@ pub(super) fn check(plan: &Plan, assessment: &Assessment) -> Check {
     let availability_check = match availability(assessment, assessment.target()) {
         Some(failed) if failed.state == CheckState::Fail => return failed,
         Some(unconfirmed) => unconfirmed,
-        None => describe_available(plan, assessment, model),
+        None => describe_available(plan, assessment, model).and(faults(assessment, model)),
     };
     let pools = || model.pools.iter().filter(|pool| pool.storage.is_needed);
     let rebuilds = pools().filter_map(|pool| rebuild_unconfirmed(assessment, pool));
@@ -156,7 +156,9 @@ fn describe_unavailable(assessment: &Assessment, model: &StorageModel, target: u
         let clause = failures_clause(&assessment.cluster, target);
         new_check(CheckState::Fail, format!("Disks can become unavailable if {clause}."))
     };
+    let faults = faults(assessment, model);
     match model.weakest(target) {
+        _ if !faults.is_empty() => check.and(faults),
         _ if model.lacks_monitors(&[], target) => check.and(describe_monitors(assessment, model)),
         Some(pool) if is_unavailable_now && pool.is_external() => {
             check.and("All hosts at the location of the external storage are offline.")
@@ -168,6 +170,21 @@ fn describe_unavailable(assessment: &Assessment, model: &StorageModel, target: u
         Some(pool) => check.and(describe_tolerance(assessment, pool)),
         None => check,
     }
+}
+
+/// Names the hosts whose drives or monitors are down. It is empty if there are none.
+fn faults(assessment: &Assessment, model: &StorageModel) -> String {
+    let Some(pool) = host_pools(model).next() else {
+        return String::new();
+    };
+    let (drives, monitors) = (pool.hosts_with_drives_down(), &pool.storage.stopped_monitors);
+    let names = |hosts| host_names(&assessment.cluster, hosts);
+    let sentences = [
+        (!drives.is_empty())
+            .then(|| format!("Drives are down on {}, so copies are missing.", names(&drives))),
+        (!monitors.is_empty()).then(|| format!("The Ceph monitor is down on {}.", names(monitors))),
+    ];
+    Vec::from_iter(sentences.into_iter().flatten()).join(" ")
 }
 
 fn describe_monitors(assessment: &Assessment, model: &StorageModel) -> String {

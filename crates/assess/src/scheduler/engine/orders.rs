@@ -1,7 +1,7 @@
 //! Judges a failure whose start order the plan does not specify.
 //!
 //! For a scheduler that counts VMs, `counting` bounds every order and constructs the worst. Other
-//! schedulers are left to `sample`.
+//! schedulers are left to `weighing`.
 //!
 //! Invariant: a reported failure comes from a simulation. It is certain only if no order that was
 //! tried succeeds.

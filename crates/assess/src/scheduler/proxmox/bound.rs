@@ -89,15 +89,15 @@ pub(super) fn by_shares(
 
 /// The extremes of some values that are not negative.
 #[derive(Clone, Copy)]
-struct MinMax {
-    min: f64,
-    max: f64,
+pub(super) struct MinMax {
+    pub(super) min: f64,
+    pub(super) max: f64,
 }
 
 impl MinMax {
-    const EMPTY: MinMax = MinMax { min: f64::INFINITY, max: 0.0 };
+    pub(super) const EMPTY: MinMax = MinMax { min: f64::INFINITY, max: 0.0 };
 
-    fn include(&mut self, value: f64) {
+    pub(super) fn include(&mut self, value: f64) {
         (self.min, self.max) = (self.min.min(value), self.max.max(value));
     }
 }

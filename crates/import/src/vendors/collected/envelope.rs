@@ -66,19 +66,33 @@ impl<'a> Envelope<'a> {
 
     /// The warning that names what the current collector would add.
     pub(super) fn outdated_warning(&self) -> Option<Problem> {
-        let facts = match self.kind {
-            _ if self.is_current() => return None,
-            "hyper-v" => {
-                "volumes, disk space, available memory, processors, migration settings and timers"
-            }
-            "vsphere" => {
-                "free disk space, dedicated failover hosts, and the names of networks and datastores"
-            }
-            "govc" => "free disk space, and the names of networks and datastores",
-            "proxmox-ve" => "free disk space and failback",
-            "xapi" => "disk space, and the names of storage repositories",
+        let revision = self.optional("revision").and_then(|text| text.trim().parse().ok());
+        // What the second and the third revision have added.
+        let additions = match self.kind {
+            "hyper-v" => [
+                "volumes, disk space, available memory, processors, migration settings and timers",
+                "the faults of shared volumes",
+            ],
+            "vsphere" => [
+                "free disk space, dedicated failover hosts, and the names of networks and datastores",
+                "the members and disk faults of vSAN",
+            ],
+            "govc" => [
+                "free disk space, and the names of networks and datastores",
+                "the members and disk faults of vSAN",
+            ],
+            "proxmox-ve" => [
+                "free disk space and failback",
+                "the state of Ceph, physical cores, the limit of the ZFS cache, and the memory that VMs occupy on their nodes",
+            ],
+            "xapi" => [
+                "disk space, and the names of storage repositories",
+                "whether every host reaches the state file of HA",
+            ],
             _ => return None,
         };
+        let missing = additions.get(revision.unwrap_or(1_usize).saturating_sub(1)..)?;
+        let facts = Some(missing.join(", as well as ")).filter(|facts| !facts.is_empty())?;
         let cause = format!(
             "An older version of the script wrote this inventory. The current one also records {facts}."
         );

@@ -251,6 +251,8 @@ fn convert_host(record: &Value, datacenter: &str, networks: &Lookup<&str, &Value
         "networks": references(record, "network"),
         "networkNames": named,
         "haState": record.field("runtime.dasHostState").text("state"),
+        "vsanMembers": record.field("runtime.vsanRuntimeInfo").list("membershipList").len(),
+        "vsanDiskIssues": record.field("runtime.vsanRuntimeInfo").list("diskIssues").len(),
         "memory": hardware.number("memorySize"),
         "cores": hardware.number("numCpuCores"),
         "threads": hardware.number("numCpuThreads"),

@@ -80,6 +80,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
     for free in inventory.list("sharedVolumes").iter().filter_map(|volume| volume.number("free")) {
         cluster.free_space.get_or_insert_default().add_external(DiskSpace::from_bytes(free));
     }
+    hyperv_volumes::read_faults(&mut cluster, inventory.list("sharedVolumes"));
     set_reserves(&mut cluster, &inventory);
     set_quorum(&mut cluster, &inventory);
     let groups = Groups::new(&inventory);

@@ -1,4 +1,4 @@
-//! Reads the protection and health of Storage Spaces Direct volumes.
+//! Reads the protection and health of Storage Spaces Direct volumes, and the faults of shared volumes.
 //!
 //! The inventory does not map disks to volumes, so all disks count as being on the weakest one. Each
 //! other protection becomes a pool without disks, which still needs its minimum of hosts.
@@ -64,6 +64,18 @@ pub(super) fn read(cluster: &mut CollectedCluster, volumes: &[Value]) {
             (plan.storage.name, plan.storage.protection) = (Some(name), Some(protection));
         } else {
             plan.pools.push(Pool { name, protection: Some(protection), ..Pool::default() });
+        }
+    }
+}
+
+/// A Cluster Shared Volume with a fault, such as redirected access, may depend on a single node.
+///
+/// Source: Microsoft, `CLUSTER_CSV_VOLUME_FAULT_STATE`.
+pub(super) fn read_faults(cluster: &mut CollectedCluster, volumes: &[Value]) {
+    for volume in volumes.iter().filter(|volume| !volume.text("fault").is_empty()) {
+        cluster.stated_fields.push("storage.degradedVolumes");
+        if !matches!(volume.text("fault"), "NoFaults" | "0") {
+            cluster.plan.storage.degraded_volumes.push(excerpt(volume.text("name")));
         }
     }
 }

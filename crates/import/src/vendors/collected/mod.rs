@@ -17,6 +17,8 @@ mod migration_links;
 mod networks;
 mod pacemaker;
 pub(crate) mod proxmox;
+mod proxmox_ceph;
+pub(crate) mod proxmox_memory;
 mod proxmox_needs;
 pub(crate) mod proxmox_storage;
 pub(crate) mod records;

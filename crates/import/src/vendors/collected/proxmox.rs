@@ -7,6 +7,7 @@
 //! section `resources` lists the nodes and guests. It is read first, because the HA sections refer
 //! to them and override their states.
 
+use headroom_model::settings::processors::processors;
 use std::collections::BTreeMap;
 
 use headroom_model::base::code;
@@ -24,7 +25,7 @@ use super::corosync::Corosync;
 use super::envelope::Envelope;
 use super::fields::{Fields, of_type, split_list};
 use super::migration_links;
-use super::{CollectedCluster, proxmox_needs, proxmox_storage};
+use super::{CollectedCluster, proxmox_memory, proxmox_needs, proxmox_storage};
 use crate::cells::cpu_load::set_vm_share;
 use crate::report::list_names;
 use crate::vendors::proxmox_config::{MAX_RULES, too_many_rules};
@@ -33,8 +34,6 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
     let corosync = envelope.optional("corosync").map(Corosync::parse);
     let name = corosync.as_ref().and_then(Corosync::cluster_name);
     let mut cluster = CollectedCluster::new(name.unwrap_or("Proxmox VE"), PlatformId::Proxmox);
-    // A node's `maxcpu` counts logical processors.
-    cluster.has_only_threads = true;
     let mut resources = envelope.records("resources")?;
     add_configured_values(&mut resources, envelope.optional("offline-guests").unwrap_or_default());
     let status = envelope.records("ha-status")?;
@@ -44,6 +43,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
     for guest in resources.iter().filter(|guest| !guest.is_true("template")) {
         add_guest(&mut cluster, guest);
     }
+    read_processors(&mut cluster, envelope)?;
     let managed = envelope.records("ha-resources")?;
     for resource in &managed {
         if let Some(index) = cluster.vm_index(resource.text("sid")) {
@@ -72,6 +72,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
         cluster.plan.set_cpu_load(load, false);
     }
     proxmox_storage::read(&mut cluster, envelope, &resources)?;
+    proxmox_memory::apply_host_view(&mut cluster, &resources);
     proxmox_needs::read(&mut cluster, envelope, &resources)?;
     match corosync {
         Some(corosync) => {
@@ -115,6 +116,39 @@ fn add_configured_values(resources: &mut [Value], text: &str) {
             guest["name"] = (*name).into();
         }
     }
+}
+
+/// Reads the physical cores, because a node's `maxcpu` counts logical processors, and which VMs can
+/// migrate between CPU generations. Sources: `read_cpuinfo` in pve-common, and qm(1), "CPU Type".
+fn read_processors(cluster: &mut CollectedCluster, envelope: &Envelope<'_>) -> Result<(), Problem> {
+    /// The virtual types, of which the first is the default. The newest needs a CPU from 2013.
+    const PORTABLE_TYPES: [&str; 5] =
+        ["kvm64", "qemu64", "x86-64-v2", "x86-64-v2-AES", "x86-64-v3"];
+    let records = envelope.optional_records("processors")?;
+    for host in &mut cluster.plan.hosts {
+        let record = records.iter().find(|record| record.text("node") == host.name);
+        let record = record.unwrap_or(&Value::Null);
+        match record.count("cores").filter(|cores| (1..=host.cores).contains(cores)) {
+            Some(cores) => host.cores = cores,
+            None => cluster.has_only_threads |= host.state != HostState::Offline,
+        }
+        host.processor = Some(record.text("model").to_owned()).filter(|model| !model.is_empty());
+    }
+    if processors(&cluster.plan).len() < 2 {
+        return Ok(());
+    }
+    cluster.hides_processor = Some(false);
+    cluster.stated_fields.push("vms[].processorCompatibility");
+    cluster.plan.vms.iter_mut().for_each(|vm| vm.limited_by.processor_compatibility = true);
+    for line in envelope.optional("needs").unwrap_or_default().lines() {
+        if let Some((id, kind)) = line.split_once(" cpu ")
+            && let Some(index) = cluster.vm_index(id)
+        {
+            let limits = &mut cluster.plan.vms[index].limited_by;
+            limits.processor_compatibility = PORTABLE_TYPES.contains(&kind);
+        }
+    }
+    Ok(())
 }
 
 /// Records each node's templates, which a retirement must move.

@@ -11,9 +11,7 @@ use std::collections::BTreeMap;
 
 use headroom_model::base::problem::Problem;
 use headroom_model::base::{Interner, Lookup};
-use headroom_model::model::{
-    AccessKind, CheckKind, HostState, NoteResult, Protection, StorageKind,
-};
+use headroom_model::model::{AccessKind, CheckKind, HostState, NoteResult, StorageKind};
 use headroom_model::settings::host::host_reserve;
 use headroom_model::settings::storage_memory::zfs_cache;
 use headroom_model::units::{DiskSpace, Memory};
@@ -24,6 +22,7 @@ use super::CollectedCluster;
 use super::cluster::{Finding, UNKNOWN_DISKS};
 use super::envelope::Envelope;
 use super::fields::{Fields, of_type};
+use super::proxmox_ceph;
 use super::proxmox_needs::add_device_file;
 use crate::devices::Device;
 use crate::facts::FreeSpace;
@@ -124,10 +123,7 @@ pub(super) fn read(
     if envelope.optional("ceph-pools").is_some()
         && (shared_plugins.contains("rbd") || shared_plugins.contains("cephfs"))
     {
-        set_ceph(cluster, &envelope.records("ceph-pools")?, &envelope.records("ceph-monitors")?);
-        if envelope.optional("ceph-osds").is_some() {
-            set_osds(cluster, &envelope.records("ceph-osds")?);
-        }
+        proxmox_ceph::read(cluster, envelope)?;
     } else if shared_plugins.contains("drbd") || shared_plugins.contains("glusterfs") {
         cluster.note(
             CheckKind::Storage,
@@ -140,7 +136,7 @@ pub(super) fn read(
     {
         cluster.plan.storage.kind = Some(StorageKind::External);
     }
-    reserve_zfs_cache(cluster, &zfs_nodes);
+    reserve_zfs_cache(cluster, &zfs_nodes, envelope.optional("zfs-cache").unwrap_or_default());
     read_clipboards(cluster, &envelope.optional_records("clipboards")?);
     Ok(())
 }
@@ -200,8 +196,18 @@ fn live_mappings(envelope: &Envelope<'_>) -> Result<Interner<String>, Problem> {
     Ok(capable.map(|mapping| mapping.text("id").to_owned()).collect())
 }
 
-/// Adds the default limit of the ZFS cache to the reserve.
-fn reserve_zfs_cache(cluster: &mut CollectedCluster, nodes: &Interner<&String>) {
+/// Adds the limit of the ZFS cache to the reserve. `statistics` has that of the collecting node, whose
+/// share of memory counts for all. Without them, it is the default.
+fn reserve_zfs_cache(cluster: &mut CollectedCluster, nodes: &Interner<&String>, statistics: &str) {
+    const READ_CACHE: Finding = Finding::informational(
+        CheckKind::Capacity,
+        "The reserve of {} includes the limit of the ZFS cache, as set on the node that ran the script. Lower zfs_arc_max to free that memory.",
+    );
+    let value = |name: &str| {
+        let bytes = statistics.lines().find_map(|line| line.strip_prefix(name))?;
+        bytes.trim().parse::<u64>().ok().map(|bytes| u128::from(bytes / 1024))
+    };
+    let share = value("c_max ").zip(value("memory_all_bytes ").filter(|kib| *kib > 0));
     const ASSUMED_CACHE: Finding = Finding::informational(
         CheckKind::Capacity,
         "The reserve of {} includes an assumed ZFS cache of 10% of memory, at most 16 GiB. Nodes installed before Proxmox VE 8.1 use up to 50%, or 62.5% from ZFS 2.3.",
@@ -210,7 +216,11 @@ fn reserve_zfs_cache(cluster: &mut CollectedCluster, nodes: &Interner<&String>) 
         let host = &cluster.plan.hosts[index];
         if nodes.contains(&host.name) {
             let (name, reserve) = (host.name.clone(), host_reserve(&cluster.plan, host).value);
-            let amount = reserve.plus(zfs_cache(host.memory).value);
+            let cache = share.map_or(zfs_cache(host.memory).value, |(limit, total)| {
+                Memory::from_kib((u128::from(host.memory.kib()) * limit.min(total) / total) as u64)
+            });
+            // OpenZFS can default to nearly all memory, which it could not keep beside any guest.
+            let amount = reserve.plus(cache.min(Memory::from_kib(host.memory.kib() / 8 * 5)));
             if amount < host.memory {
                 cluster.guesses.push(Guess::Reserve {
                     host: name.clone(),
@@ -218,7 +228,7 @@ fn reserve_zfs_cache(cluster: &mut CollectedCluster, nodes: &Interner<&String>) 
                     read: Memory::ZERO,
                 });
             }
-            cluster.flag(ASSUMED_CACHE, &name);
+            cluster.flag(if share.is_some() { READ_CACHE } else { ASSUMED_CACHE }, &name);
         }
     }
 }
@@ -321,59 +331,6 @@ fn parse_size(text: &str) -> Option<DiskSpace> {
         ["", "K", "M", "G", "T"].iter().position(|unit| Some(*unit) == text.get(digits.len()..))?;
     let number: u64 = digits.parse().ok()?;
     Some(DiskSpace::from_bytes(number.saturating_mul(1 << (10 * shift))))
-}
-
-/// Uses the least redundant pool, because the inventory does not map storage names to pools.
-fn set_ceph(cluster: &mut CollectedCluster, pools: &[Value], monitors: &[Value]) {
-    const UNMODELED_POOL: Finding = Finding::blocking(
-        CheckKind::Storage,
-        "These Ceph pools are erasure-coded, or stop writing when one copy is missing: {}. Check their redundancy.",
-    );
-    cluster.plan.storage.kind = Some(StorageKind::Ceph);
-    // Ceph's internal pools, such as `.mgr`, store no guest disks.
-    let pools = pools.iter().filter(|pool| !pool.text("pool_name").starts_with('.'));
-    for pool in pools.clone() {
-        if pool.text("type") == "erasure" || pool.number("min_size") >= pool.number("size") {
-            cluster.flag(UNMODELED_POOL, pool.text("pool_name"));
-        }
-    }
-    cluster.plan.storage.protection = match pools.filter_map(|pool| pool.number("size")).min() {
-        Some(2) => Some(Protection::TwoCopies),
-        Some(3..) => Some(Protection::ThreeCopies),
-        _ => None,
-    };
-    set_monitors(cluster, monitors);
-}
-
-/// Enters each node's number of OSDs. They stay unknown if Ceph has hosts outside the cluster.
-fn set_osds(cluster: &mut CollectedCluster, records: &[Value]) {
-    let names: Vec<&str> = records.iter().map(|record| record.text("host")).collect();
-    if names.is_empty() || cluster.host_names(&names).len() < names.len() {
-        return;
-    }
-    for host in &mut cluster.plan.hosts {
-        let record =
-            records.iter().find(|record| record.text("host").eq_ignore_ascii_case(&host.name));
-        let osds = record.and_then(|record| record.number("osds")).unwrap_or(0);
-        host.drives = u32::try_from(osds).ok();
-    }
-}
-
-/// Marks the hosts of the monitors, which Proxmox VE names after their nodes by default.
-fn set_monitors(cluster: &mut CollectedCluster, monitors: &[Value]) {
-    let names: Vec<&str> = monitors.iter().map(|monitor| monitor.text("name")).collect();
-    let hosts = cluster.host_names(&names);
-    if hosts.len() == names.len() {
-        for host in &mut cluster.plan.hosts {
-            host.ceph_monitor = Some(hosts.contains(&host.name));
-        }
-    } else if names.len() < 3 {
-        cluster.note(
-            CheckKind::Storage,
-            NoteResult::Failed,
-            "Ceph has fewer than three monitors, so it stops if one of them fails.",
-        );
-    }
 }
 
 const UNEVEN: Finding = Finding::blocking(

@@ -147,6 +147,7 @@ fn read_cluster(
         let is_express = config.is_true("vsanEsa");
         cluster.plan.storage.kind =
             Some(if is_express { StorageKind::VsanExpress } else { StorageKind::VsanOriginal });
+        read_vsan_state(&mut cluster, &resource.hosts);
     }
     let rules = config.list("rules").iter().filter(|rule| rule.is_true("enabled"));
     // Preferences apply within the hosts that the mandatory rules leave.
@@ -306,6 +307,25 @@ fn apply_storage(
         remove_vsan_copies(&mut cluster.plan.vms[index], DiskSpace::from_bytes(1024).times(kib));
     }
     is_on_vsan
+}
+
+/// vSAN is degraded if a host reports a faulty disk, or does not reach all others. Two hosts also need
+/// their witness as a member. Source: `VsanHostRuntimeInfo` in the API reference.
+fn read_vsan_state(cluster: &mut CollectedCluster, hosts: &[&Value]) {
+    let mut members = hosts.to_vec();
+    members.retain(|host| {
+        host.text("state").eq_ignore_ascii_case("connected") && host.number("vsanMembers") > Some(0)
+    });
+    let expected = (members.len() + usize::from(hosts.len() == 2)) as u64;
+    let is_degraded = |host: &&Value| {
+        host.number("vsanMembers") < Some(expected) || host.number("vsanDiskIssues") > Some(0)
+    };
+    if !members.is_empty() {
+        cluster.stated_fields.push("storage.degradedVolumes");
+    }
+    if members.iter().any(is_degraded) {
+        cluster.plan.storage.degraded_volumes.push("vSAN".to_owned());
+    }
 }
 
 fn is_vsan(datastore: &Value) -> bool {

@@ -83,7 +83,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
         };
         cluster.add_rule(rule, members);
     }
-    apply_storage(&mut cluster, envelope)?;
+    apply_storage(&mut cluster, envelope, &pool)?;
     apply_devices(&mut cluster, &vms, envelope)?;
     let interfaces = parse_records(envelope.optional("pifs").unwrap_or_default())?;
     migration_links::read_xapi(&mut cluster, &interfaces);
@@ -319,7 +319,11 @@ fn add_vm(cluster: &mut CollectedCluster, record: &Value) {
 /// Limits each VM to the hosts that can reach its disks. A VM's block device (VBD) refers to a disk
 /// image (VDI) in a storage repository (SR), which a physical block device (PBD) attaches to a
 /// host.
-fn apply_storage(cluster: &mut CollectedCluster, envelope: &Envelope<'_>) -> Result<(), Problem> {
+fn apply_storage(
+    cluster: &mut CollectedCluster,
+    envelope: &Envelope<'_>,
+    pool: &Value,
+) -> Result<(), Problem> {
     let section = |name: &str| parse_records(envelope.required(name)?);
     let (vdis, srs, pbds) = (section("vdis")?, section("srs")?, section("pbds")?);
     let vdis: Lookup<&str, &Value> = vdis.iter().map(|vdi| (vdi.text("uuid"), vdi)).collect();
@@ -330,6 +334,9 @@ fn apply_storage(cluster: &mut CollectedCluster, envelope: &Envelope<'_>) -> Res
             .entry(pbd.text("sr-uuid"))
             .or_default()
             .extend(cluster.host_names([pbd.text("host-uuid")]));
+    }
+    for vdi in split_list(pool.text("ha-statefiles")).filter_map(|id| vdis.get(id)) {
+        check_state_file(cluster, hosts_by_sr.get(vdi.text("sr-uuid")).map_or(&[], Vec::as_slice));
     }
     for (id, sr) in &srs {
         let is_shared = hosts_by_sr.get(id).is_some_and(|hosts| hosts.len() > 1);
@@ -387,4 +394,19 @@ fn apply_storage(cluster: &mut CollectedCluster, envelope: &Envelope<'_>) -> Res
         cluster.plan.storage.kind = Some(StorageKind::External);
     }
     Ok(())
+}
+
+/// Reports the running hosts that are not among those that reach HA's state file. Such a host keeps
+/// running only while it reaches all others. Source: xen-api, "High-Availability", survival rule 2.
+fn check_state_file(cluster: &mut CollectedCluster, attached: &[String]) {
+    const DETACHED: Finding = Finding::blocking(
+        CheckKind::Quorum,
+        "These hosts do not reach the state file of HA, so they may fence themselves if another host fails: {}. Repair its storage repository.",
+    );
+    let hosts = cluster.plan.hosts.iter().filter(|host| host.state != HostState::Offline);
+    let detached =
+        Vec::from_iter(hosts.map(|host| host.name.clone()).filter(|name| !attached.contains(name)));
+    for name in detached {
+        cluster.flag(DETACHED.about_hosts(), &name);
+    }
 }

@@ -173,7 +173,7 @@ impl<'a> Object<'a> {
     }
 
     fn node(&self, cluster: &str) -> Node {
-        let lists_launchers = !self.text("fencing").is_empty();
+        let lists_launchers = ["fences", "fencing"].iter().any(|key| !self.text(key).is_empty());
         Node {
             name: self.text("metadata.name").to_owned(),
             cluster: cluster.to_owned(),

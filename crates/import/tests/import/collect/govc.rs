@@ -285,3 +285,19 @@ fn ballooned_and_swapped_memory_counts_as_in_use() {
         assert_eq!(vm(&plan, "db").memory_in_use, Some(Memory::from_mib(in_use)));
     }
 }
+
+#[test]
+fn vsan_without_its_witness_or_with_a_faulty_disk_is_degraded() {
+    let tool = MockTool::new("govc-vsan", "govc", GOVC, &fixture());
+    for (state, is_degraded) in [
+        (r#"{"membershipList":[{},{},{}]}"#, false),
+        (r#"{"membershipList":[{},{}]}"#, true),
+        (r#"{"membershipList":[{},{},{}],"diskIssues":[{}]}"#, true),
+    ] {
+        let anchor = r#",{"name":"runtime.dasHostState""#;
+        let added = format!(",{{\"name\":\"runtime.vsanRuntimeInfo\",\"val\":{state}}}\n{anchor}");
+        let plan =
+            tool.collect_plan(&script("vsphere-govc.sh"), &[("VMFS", "vsan"), (anchor, &added)]);
+        assert_eq!(!plan.storage.degraded_volumes.is_empty(), is_degraded, "{state}");
+    }
+}

@@ -26,7 +26,7 @@ const FIXTURE: &str = r#"
 {"kind":"VirtualMachineInstance","metadata":{"name":"db","namespace":"prod"},
  "spec":{"volumes":[{"name":"root","dataVolume":{"name":"db"}}],"domain":{"cpu":{"cores":2},"memory":{"guest":"8Gi"}}},
  "status":{"nodeName":"k1","phase":"Running","conditions":[{"type":"LiveMigratable","status":"True"}]}},
-{"kind":"Pod","metadata":{"name":"node-healthcheck-controller-manager-5d"},"spec":{"nodeName":"k1"}},
+{"kind":"Pod","metadata":{"name":"harvester-5d","namespace":"harvester-system"},"spec":{"nodeName":"k1"}},
 {"kind":"Pod","metadata":{"name":"cache"},"spec":{"nodeName":"k2","containers":[{"resources":{"requests":{"cpu":"100m","memory":"500Mi"}}}]}},
 {"kind":"Pod","metadata":{"name":"queue"},"spec":{"nodeName":"k3","containers":[{"resources":{"requests":{"cpu":"100m","memory":"500Mi"}}}]}},
 {"kind":"VirtualMachineClusterInstancetype","metadata":{"name":"u1.small"},"spec":{"cpu":{"guest":1},"memory":{"guest":"2Gi"}}}]}"#;

@@ -255,7 +255,7 @@ fn the_selectors_of_a_migration_do_not_limit_a_restart() {
 /// The script as release 0.8.0 had it, without pods, tolerations and fencing.
 fn earlier_script() -> String {
     let edits = [
-        ("$fencing,\n", "\n"),
+        ("fences: (if", "unused: (if"),
         ("+ [$pods[]", "+ [empty"),
         ("nodeSelector, tolerations,", "nodeSelector,"),
     ];
@@ -303,23 +303,34 @@ fn ha_is_unconfirmed_without_working_fencing() {
     let operator =
         json!({"name": "node-healthcheck-controller-manager-8f", "namespace": "remediation"});
     let harvester = Cluster::new().others[0]["metadata"].clone();
-    for (pod, settings, has_fencing) in [
-        (&harvester, ["", r#"{"enable":true,"period":300}"#], true),
-        (&harvester, ["", r#"{"enable": false}"#], false),
-        (&operator, ["Paused Enabled", ""], true),
-        (&operator, ["Disabled Paused", ""], false),
-        (&operator, ["", ""], false),
-        (&json!({"name": "coredns-1", "namespace": "kube-system"}), ["", ""], false),
+    let check = |phase: &str, spec: Value| {
+        json!({"items": [{"status": {"phase": phase}, "spec": spec}]}).to_string()
+    };
+    let watching =
+        |host: &str| json!({"selector": {"matchLabels": {"kubernetes.io/hostname": host}}});
+    let (passes, fails, is_open) = (CheckState::Pass, CheckState::Fail, CheckState::Unconfirmed);
+    for (pod, checks, policy, expected) in [
+        (&harvester, String::new(), r#"{"enable":true,"period":300}"#, passes),
+        (&harvester, String::new(), r#"{"enable": false}"#, is_open),
+        (&operator, check("Enabled", json!({"minHealthy": "51%"})), "", passes),
+        (&operator, check("Enabled", json!({"maxUnhealthy": 1})), "", passes),
+        // 67% of three nodes is rounded up to three.
+        (&operator, check("Enabled", json!({"minHealthy": "67%"})), "", fails),
+        (&operator, check("Enabled", json!({"minHealthy": 3})), "", fails),
+        (&operator, check("Enabled", watching("control-1")), "", is_open),
+        (&operator, check("Paused", json!({})), "", is_open),
+        (&operator, String::new(), "", is_open),
+        (&json!({"name": "coredns-1", "namespace": "kube-system"}), String::new(), "", is_open),
     ] {
         let mut cluster = Cluster::new();
         cluster.others[0]["metadata"] = pod.clone();
-        let plan = open(&cluster.link("kubevirt-fencing", &script("kubevirt.sh"), settings));
-        assert_eq!(
-            summary(&plan).state(CheckKind::Ha) != CheckState::Unconfirmed,
-            has_fencing,
-            "{pod}, {settings:?}"
-        );
-        assert_eq!(summary(&plan).status == SummaryStatus::Safe, has_fencing);
+        for node in &mut cluster.nodes {
+            node["status"]["conditions"] = json!([{"type": "Ready", "status": "True"}]);
+        }
+        let link = cluster.link("kubevirt-fencing", &script("kubevirt.sh"), [&checks, policy]);
+        let result = summary(&open(&link));
+        assert_eq!(result.state(CheckKind::Ha), expected, "{pod}, {checks}, {policy}");
+        assert_eq!(result.status == SummaryStatus::Safe, expected == passes);
     }
 }
 

@@ -13,7 +13,7 @@ use headroom_model::units::Memory;
 use serde_json::{Value, json};
 use test_support::{ROOT, require_tool};
 
-use super::{open, summary};
+use super::{open, proxmox_ceph, summary};
 
 /// Whether `HEADROOM_LABS` is set and the tool is installed. These tests need root, so they never
 /// run by default.
@@ -116,6 +116,21 @@ fn ceph_survives_monitor_failures_exactly_when_the_storage_check_passes() {
                 "{monitors} monitors, {failures} failures"
             );
         }
+    }
+}
+
+#[test]
+fn a_degraded_ceph_accepts_writes_exactly_when_the_collected_cluster_passes() {
+    if !can_run("ceph-mgr") {
+        return;
+    }
+    for (fault, expected) in [("none", "true"), ("osd", "false"), ("monitor", "false")] {
+        let output = run("ceph-fault", &[], &[fault.to_owned()]);
+        let (replies, writes) = output.split_once("@@ writes\n").unwrap();
+        assert_eq!(writes.trim(), expected, "{fault}");
+        let plan = proxmox_ceph::collect("pve-ceph-lab", replies);
+        assert_eq!(summary(&plan).state(CheckKind::Storage), pass_if(fault == "none"), "{output}");
+        assert_eq!(proxmox_ceph::may_drain(&plan, "pve2"), fault == "none", "{output}");
     }
 }
 

@@ -345,7 +345,7 @@ fn a_rules_file_may_be_empty_but_has_a_limit() {
     assert!(format!("{error:?}").contains("10000 HA rules"));
 }
 
-fn answer(plan: &Plan, change: Change) -> String {
+pub(super) fn answer(plan: &Plan, change: Change) -> String {
     let result = what_if(plan, &[change], Effort::QUICK).unwrap();
     headroom_output::what_if::serializable(&result).headline
 }
@@ -603,4 +603,24 @@ fn a_replica_exists_only_after_a_replication() {
         "old",
     );
     assert_unsafe(&collect(r#""last_sync":0,"fail_count":3"#), Storage, Fail, "never replicated");
+}
+
+#[test]
+fn cores_the_zfs_cache_and_the_memory_on_the_host_are_read() {
+    let status = r#"{"cpuinfo":{"cores":6,"sockets":1,"cpus":12,"model":"AMD EPYC 7302P"}}"#;
+    let files = format!(
+        "@@ nodes/pve1/status\n{status}\n@@ arcstats\nc_max 4 34359738368\nmemory_all_bytes 4 68719476736\n@@ cluster/options"
+    );
+    let edits = [
+        ("@@ cluster/options", files.as_str()),
+        ("scsi1: san:", "scsi1: tank:"),
+        (r#""maxmem":65498251264"#, r#""memhost":64424509440,"maxmem":65498251264"#),
+    ];
+    let plan = mock_pvesh("pve-memory").collect_plan(&script("proxmox-ve.sh"), &edits);
+    assert_eq!(
+        (plan.hosts[0].cores, plan.hosts[0].processor.as_deref()),
+        (6, Some("AMD EPYC 7302P"))
+    );
+    assert_eq!(plan.hosts[0].reserve, Some(Memory::from_gib(2 + 32)));
+    assert_eq!(vm(&plan, "db").memory_in_use, Some(Memory::from_gib(60)));
 }

@@ -322,3 +322,14 @@ fn xen_orchestra_agrees_with_the_collector_on_a_pci_device() {
     }
     assert!(!vm(&updated(&listed, &objects("erp")), "db").is_bound());
 }
+
+#[test]
+fn a_host_that_does_not_reach_the_state_file_leaves_quorum_unconfirmed() {
+    let (pool, script) = (MockTool::new("xe-statefile", "xe", XE, FIXTURE), script("xcp-ng.sh"));
+    let with_file = |id: &str| format!("ha-statefiles ( RO): {id}\nha-enabled ( RO)");
+    assert_safe(&pool.collect_plan(&script, &[("ha-enabled ( RO)", &with_file("i1"))]));
+    let detached = "@@ vdi-list\nuuid ( RO): i9\nsr-uuid ( RO): gone\n\n";
+    let edits = [("ha-enabled ( RO)", &*with_file("i9")), ("@@ vdi-list\n", detached)];
+    let quorum = headroom_model::model::CheckKind::Quorum;
+    assert_unsafe(&pool.collect_plan(&script, &edits), quorum, Unconfirmed, "detached");
+}

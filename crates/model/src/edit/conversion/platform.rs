@@ -50,6 +50,8 @@ fn convert_host(host: &mut HostGroup) {
         gpu_parts: _,
         processor: _,
         ceph_monitor: _,
+        ceph_monitor_down: _,
+        drives_down: _,
         labels: _,
     } = host;
     (*votes, *failover_only) = (None, false);

@@ -54,6 +54,9 @@ pub(super) fn convert(before: &Plan, plan: &mut Plan) {
     (storage.drive_letter_per_vm, storage.replication_seconds) = (None, None);
     storage.degraded_volumes.clear();
     storage.space_by_datastore.clear();
+    for host in &mut plan.hosts {
+        (host.drives_down, host.ceph_monitor_down) = (false, false);
+    }
     for pool in &mut plan.pools {
         // A pool on the drives of the first one changes with it.
         let shares_drives = before.storage_kind().is_on_hosts() && !pool.has_drives();

@@ -1,4 +1,5 @@
-//! Hosts that serve no data before anything fails, because they are offline or in maintenance.
+//! Hosts that serve no data before anything fails, because they are offline, in maintenance or have a
+//! drive that is down.
 
 use headroom_model::model::StorageKind;
 
@@ -8,7 +9,7 @@ use crate::cluster::{Holder, HostIndex};
 impl Pool {
     /// Whether this host is running, but serves no data because it is in maintenance.
     fn is_in_maintenance(&self, holder: &Holder) -> bool {
-        !holder.is_up && self.any_running_host(|host| host == holder.host)
+        !holder.is_up && !holder.has_drive_down && self.any_running_host(|host| host == holder.host)
     }
 
     /// Whether this is a paused server of Storage Spaces Direct. Its copies stay on its drives until it resumes.
@@ -16,9 +17,20 @@ impl Pool {
         self.storage.kind == StorageKind::StorageSpacesDirect && self.is_in_maintenance(holder)
     }
 
-    /// Whether any server is paused. Nothing is rebuilt in that case.
-    pub(super) fn has_paused_server(&self) -> bool {
-        self.storage.holders.iter().any(|holder| self.is_paused(holder))
+    /// Whether the copies of an absent host stay on its drives, and are not rebuilt.
+    pub(super) fn keeps_copies(&self, holder: &Holder) -> bool {
+        holder.has_drive_down || self.is_paused(holder)
+    }
+
+    /// Whether any absent host keeps its copies. Nothing is rebuilt in that case.
+    pub(super) fn waits_for_host(&self) -> bool {
+        self.storage.holders.iter().any(|holder| self.keeps_copies(holder))
+    }
+
+    /// The hosts with a drive that is down.
+    pub fn hosts_with_drives_down(&self) -> Vec<HostIndex> {
+        let holders = self.storage.holders.iter().filter(|holder| holder.has_drive_down);
+        holders.map(|holder| holder.host).collect()
     }
 
     /// The hosts that serve no data because they are in maintenance.

@@ -36,6 +36,7 @@ impl Pool {
                 counts.push(
                     running
                         .filter(|host| monitors.is_none_or(|monitors| monitors.contains(host)))
+                        .filter(|host| !self.storage.stopped_monitors.contains(host))
                         .take(per_unit)
                         .count(),
                 );
@@ -87,7 +88,7 @@ impl Pool {
         let have_equal_drives = holders.all(|holder| Some(holder.drives) == first_count)
             && self.storage.holders.len() == self.storage.hosts;
         self.storage.kind == StorageKind::StorageSpacesDirect
-            && (!have_equal_drives || self.has_paused_server())
+            && (!have_equal_drives || self.waits_for_host())
     }
 
     /// Whether more than half of the drives are online, or exactly half with a tie-breaker.

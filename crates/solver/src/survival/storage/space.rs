@@ -80,7 +80,8 @@ impl Pool {
         let failed: Vec<&HostIndex> = failed.flat_map(|(_, unit)| unit).collect();
         let holders = self.storage.holders.iter().enumerate();
         // A paused server keeps its share of the data, but takes no part in a rebuild.
-        let has_space = |holder: &Holder| holder.is_up || failures == 0 && self.is_paused(holder);
+        let has_space =
+            |holder: &Holder| holder.is_up || failures == 0 && self.keeps_copies(holder);
         let survivors =
             holders.filter(|(_, holder)| has_space(holder) && !failed.contains(&&holder.host));
         let survivors: Vec<usize> = survivors.map(|(index, _)| index).collect();
@@ -98,7 +99,7 @@ impl Pool {
     pub(super) fn can_rebuild(&self, state: &PoolState) -> bool {
         let fits = |capacity: DiskSpace| capacity >= self.storage.used;
         let (up, has_witness) = (&state.up, state.has_witness);
-        !self.has_paused_server()
+        !self.waits_for_host()
             && self.has_enough_locations(up, has_witness)
             && self.capacity_on(up, has_witness).is_none_or(fits)
     }

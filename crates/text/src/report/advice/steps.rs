@@ -114,6 +114,14 @@ pub fn instruction(fix: &Fix, plan: &Plan, assessment: &Assessment) -> String {
         Fix::AddDiskSpace(space) => {
             format!("Free or add {space} of usable space on the shared datastores.")
         }
+        Fix::RepairStorage(hosts) => format!(
+            "Bring the drives and monitors that are down on {} back, and let the storage recover.",
+            names(hosts)
+        ),
+        Fix::LowerMinHealthy(hosts) => format!(
+            "Change the node health check so that it still fences with {} left.",
+            counted((*hosts).into(), "healthy host", "healthy hosts")
+        ),
         Fix::RepairVolumes(volumes) => format!("Let the repair of {} finish.", names(volumes)),
         Fix::ConfirmProtection(protection) => format!(
             "Check that all data is stored with {}, and enter that as the data protection.",

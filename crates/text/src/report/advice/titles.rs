@@ -90,6 +90,8 @@ pub(super) fn fix_phrase(fix: &Fix) -> String {
         Fix::EnableHostMonitoring => "enable host monitoring",
         Fix::RestoreHosts { .. } | Fix::Return(_) => "return hosts to service",
         Fix::AwaitRebuild(_) | Fix::RepairVolumes(_) => "let the storage rebuild",
+        Fix::RepairStorage(_) => "repair the storage",
+        Fix::LowerMinHealthy(_) => "lower the health check's minHealthy",
         Fix::CorrectFinding(_) => "correct the import's findings",
         Fix::SetScheduler(mode) => {
             // The key starts with the product, and the rest is that product's own name for the mode.

@@ -6,6 +6,7 @@ use headroom_assess::assess::checks::cpu::UNLIMITED_VCPUS_PER_CORE;
 use headroom_assess::assess::checks::support::needed_fencing;
 use headroom_assess::assess::checks::{CheckState, StorageGuess, Summary, storage_assumptions};
 use headroom_assess::assess::{Assessment, Basis};
+use headroom_model::edit::planned;
 use headroom_model::model::{
     Assumable, CheckKind, HostGroup, ImportNote, Plan, StorageKind, Witness, WitnessPlace,
 };
@@ -86,6 +87,9 @@ impl Assumptions {
         }
         if let Some(sentence) = cpu_snapshot::sentence(plan, &assessment.cluster, summary.status) {
             line.add_sentence("policy.cpuLoadIsPeak", AssumedValue::Flag(false), sentence);
+        }
+        if let Some(sentence) = planned::sentence(plan).filter(|text| *text != summary.headline) {
+            line.add_sentence("hosts", AssumedValue::Blank, sentence);
         }
         if let Some(date) = plan.inventory_date {
             line.start_sentence();
@@ -258,12 +262,9 @@ impl Assumptions {
         if !scheduler.is_stated && scheduler.scheduler.counts_vms() && plan.pacemaker.is_none() {
             self.add("policy.scheduler", key(scheduler.scheduler), "the default HA scheduler");
         }
-        if assessment.simulator.start_order_assumption().is_some() {
+        if assessment.simulator.assumes_start_order() {
             // The worst order is a precaution, which only the details mention.
-            let is_worst = assessment.simulator.takes_worst_order();
-            let phrase =
-                if is_worst { "" } else { "that VMs restart in one of the simulated orders" };
-            self.add("vms[].ids", AssumedValue::Blank, phrase);
+            self.add("vms[].ids", AssumedValue::Blank, "");
         }
         self.add_reserves(plan);
     }

@@ -4,7 +4,7 @@ use headroom_migration::impact::{CONNECTION_TIMEOUT, HEARTBEAT_TIMEOUT, Impact, 
 use headroom_migration::mobility::{Preparation, vms_to_prepare};
 use headroom_model::base::words::list;
 use headroom_model::model::{Plan, VmGroup};
-use headroom_model::settings::processors::first_vendor_mismatch;
+use headroom_model::settings::processors::{compatibility_mode, first_vendor_mismatch};
 
 use super::rounded::time;
 use crate::report::words::named;
@@ -41,11 +41,11 @@ pub(super) fn cautions(plan: &Plan) -> Vec<String> {
     if let Some(vms) = names(vms_to_prepare(plan, Preparation::ShareMount)) {
         sentences.push(format!("Add shared=1 to the bind mounts of {vms} before a migration."));
     }
+    let mode = compatibility_mode(plan.platform);
     if first_vendor_mismatch(plan).is_some() {
         sentences.push("No VM migrates live between CPUs of different vendors.".to_owned());
-    } else if let Some(vms) = names(vms_to_prepare(plan, Preparation::CheckCpu)) {
-        sentences
-            .push(format!("Without compatibility mode, {vms} cannot migrate to an older CPU."));
+    } else if let Some(vms) = names(vms_to_prepare(plan, Preparation::CheckCpu(mode))) {
+        sentences.push(format!("Without {mode}, {vms} cannot migrate to an older CPU."));
     }
     sentences
 }

@@ -3,7 +3,9 @@
 mod notes;
 
 use headroom_migration::calibration::screening::screen;
-use headroom_migration::calibration::{Calibration, LoggedMigration, MigrationLog, replay, total};
+use headroom_migration::calibration::{
+    Calibration, LoggedMigration, MigrationLog, find_vm_group, replay, total,
+};
 use headroom_migration::{Environment, goodput};
 use headroom_model::base::words::counted;
 use headroom_model::model::Plan;
@@ -94,7 +96,7 @@ fn mismatch_warning(plan: &Plan, logged: &[LoggedMigration]) -> Option<String> {
     ))
 }
 
-/// Each learned value with its name and the previous value. `matched_vms` counts the VM groups whose
+/// Each learned value with its name and the previous value. `matched_vms` counts the VMs whose
 /// memory in use was learned.
 fn comparison_rows(
     [plan, updated_plan]: [&Plan; 2],
@@ -149,9 +151,9 @@ fn comparison_rows(
         );
     }
     if matched_vms > 0 {
-        let changed = plan.vms.iter().zip(&updated_plan.vms);
-        let changed = changed.filter(|(old, new)| old.memory_in_use != new.memory_in_use);
-        let was_assumed = changed.into_iter().any(|(old, _)| old.memory_in_use.is_none());
+        let was_assumed = learned.in_use.iter().any(|(name, _)| {
+            find_vm_group(plan, name).is_some_and(|vm| vm.memory_in_use.is_none())
+        });
         let previous = if was_assumed { "a share of assigned memory" } else { "as in the plan" };
         add(
             "Memory in use",

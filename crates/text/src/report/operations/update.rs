@@ -21,7 +21,7 @@ use headroom_model::base::sorting::{inserted, set_of};
 use headroom_model::base::words::{are, counted, list, vms};
 use headroom_model::model::Plan;
 use headroom_model::settings::processors::{
-    CpuCompatibility, cpu_compatibility, first_vendor_mismatch, processors,
+    CpuCompatibility, compatibility_mode, cpu_compatibility, first_vendor_mismatch, processors,
 };
 use headroom_model::settings::ranges::{Range, UncertainInput};
 use headroom_model::units::{Memory, count, duration, excerpt};
@@ -235,17 +235,20 @@ fn service_name(plan: &Plan, outage: &ServiceOutage) -> String {
 /// The condition for live migration between different CPUs, which the schedule assumes. `None` if
 /// the CPUs are compatible.
 fn mixed_cpu_note(plan: &Plan) -> Option<String> {
+    let mode = compatibility_mode(plan.platform);
     let condition = match cpu_compatibility(plan) {
         CpuCompatibility::Yes => return None,
-        CpuCompatibility::IfCompatible => {
-            "The times assume that CPU compatibility mode (EVC) is enabled, which the plan does not specify"
-        }
+        CpuCompatibility::IfCompatible => format!(
+            "A VM goes to another generation only if no equal CPU can take it. It then needs {mode}, \
+             which the plan does not specify"
+        ),
         CpuCompatibility::No if first_vendor_mismatch(plan).is_some() => {
             "Running VMs cannot migrate between vendors. A VM that fits on no compatible host is shut down \
              while its host is patched"
+                .to_owned()
         }
         CpuCompatibility::No => {
-            "A VM without compatibility mode goes to another generation only if no equal CPU can take it"
+            format!("A VM without {mode} goes to another generation only if no equal CPU can take it")
         }
     };
     let processors = list(processors(plan), 3);

@@ -2,9 +2,12 @@
 
 use crate::report::headroom::demand_phrases;
 use headroom_analysis::what_if::WhatIf;
+use headroom_analysis::what_if::prerequisites::Prerequisite;
 use headroom_assess::assess::checks::{CheckState, SummaryStatus};
 use headroom_assess::assess::freedom::PlacementFreedom;
+use headroom_migration::mobility::Preparation;
 use headroom_model::base::words::list;
+use headroom_model::edit::planned;
 use headroom_model::model::CheckKind;
 use headroom_model::units::excerpt;
 use headroom_solver::cluster::Dimension;
@@ -27,6 +30,8 @@ pub(super) fn sentences(result: &WhatIf) -> Vec<String> {
         new_demands(result),
         new_host_gpus(result),
         only_this_placement(result),
+        same_generation(result),
+        planned::sentence(result.original()).filter(|_| !planned::has_finding(result.original())),
     ];
     sentences.into_iter().flatten().collect()
 }
@@ -110,5 +115,22 @@ fn only_this_placement(result: &WhatIf) -> Option<String> {
         && result.after.placement_freedom(&result.plan)? != PlacementFreedom::Any;
     applies.then(|| {
         "The result holds only for this placement, so check each later move first.".to_owned()
+    })
+}
+
+/// Explains the targets of a drain that avoids other CPU generations.
+pub fn same_generation(result: &WhatIf) -> Option<String> {
+    let cluster = &result.steps.as_ref()?.assessment.cluster;
+    let needs_mode = |step: &Prerequisite| {
+        matches!(step, Prerequisite::Prepare(Preparation::CheckCpuMode(_), _))
+    };
+    let applies = result.before.cluster.has_open_cpu_mode()
+        && !result.request().emptied.is_empty()
+        && !result.prerequisites().iter().any(needs_mode);
+    applies.then(|| {
+        format!(
+            "The VMs go to hosts of the same CPU generation. For any other host, they need {}.",
+            cluster.cpu_mode()
+        )
     })
 }

@@ -159,11 +159,7 @@ fn obstacle_headline(result: &WhatIf, answer: Answer, obstacle: &Obstacle) -> He
 fn remedy_headline(result: &WhatIf, fix: &Action) -> Headline {
     let text = FixText::new(fix);
     let comes_first = !result.added.is_empty() && remedy_instructions(result)[1].is_empty();
-    // The title is an instruction, so it starts with a verb.
-    let mut letters = text.title.chars();
-    let task = String::from_iter(
-        letters.next().map(|first| first.to_ascii_lowercase()).into_iter().chain(letters),
-    );
+    let task = super::remedy_clause(fix);
     let rest = format!("{} you {task}.", if comes_first { "after" } else { "if" });
     let work = requirements_clause(result).map(|clauses| format!("You must also {clauses}."));
     let reason = text.lines().into_iter().map(Some).chain([work, Some(status_after(fix))]);

@@ -7,35 +7,7 @@ set -eu
 [ $$ = 1 ]
 cd "$1"
 exec 3>&1 >&2
-ip link set lo up
-fsid=$(cat /proc/sys/kernel/random/uuid)
-monmaptool --create --fsid "$fsid" monmap >/dev/null
-for ((i = 0; i < ${4:-1}; i++)); do
-  address[i]="[v2:127.0.0.1:$((3300 + i))]"
-  monmaptool --addv "m$i" "${address[i]}" monmap >/dev/null
-done
-printf '%s\n' '[global]' "fsid=$fsid" "mon_host=${address[*]}" auth_{cluster,service,client}_required=none \
-  {run,crash}_dir="$PWD" {mon,osd}_data="$PWD/\$name" {log_file,mon_cluster_log_file}="$PWD/\$name.log" \
-  osd_objectstore=memstore osd_class_load_list= mon_data_avail_crit=1 >ceph.conf
-export CEPH_CONF=$PWD/ceph.conf
-for i in "${!address[@]}"; do
-  ceph-mon -i "m$i" --mkfs --monmap monmap
-  ceph-mon -i "m$i" -f 2>/dev/null &
-  monitor[i]=$!
-done
-for ((i = 0; i < $2; i++)); do
-  ceph osd create >/dev/null
-  mkdir "osd.$i"
-  ceph-osd -i "$i" --mkfs 2>/dev/null
-  ceph-osd -i "$i" -f --crush-location "root=default host=h$i" 2>/dev/null &
-  osd[i]=$!
-done
-for _ in $(seq 120); do
-  [ "$(ceph osd stat -f json | jq .num_up_osds)" != "$2" ] || break
-  sleep 1
-done
-# CRUSH needs more precision than the weights of such small OSDs have.
-ceph osd crush reweight-subtree default 1
+. "$(dirname "$0")/ceph-start.sh" "$2" "${4:-1}"
 if [ "$3" = 1 ]; then
   ceph osd pool create vms 1 --size "$2"
 else

@@ -237,9 +237,13 @@ pub(super) const KUBEVIRT: Platform = Platform {
 pub(super) const NUTANIX_AHV: Platform = Platform {
     family: "Others",
     move_tool: MoveTool::Nutanix,
-    anti_affinity_is_hard: Fact::unverified(
+    anti_affinity_is_hard: Fact::verified(
         false,
-        "administrators' notes on AHV: VM-VM anti-affinity is a preferential policy",
+        "Nutanix Bible, AHV architecture: VM-VM anti-affinity is a soft rule",
+    ),
+    stop_rule: Fact::verified(
+        StopRule { slows_guest: true, ..QEMU_STOP.value },
+        "Nutanix Bible, AHV architecture: AHV slows the VM so that up to 50 rounds converge; the 300 ms and the steps are QEMU's",
     ),
     hosts_per_cluster: limit(32, "Nutanix Bible, AHV architecture (AOS 6.8): 32 nodes"),
     quorum: Fact::unverified(

@@ -77,12 +77,12 @@ pub(super) const XEN: Platform = Platform {
     idle_memory_sent: Some(IDLE_MEMORY_SENT),
     min_memory_sent: Some(IDLE_MEMORY_SENT),
     live_fixed: Fact::unverified(
-        LiveOverhead { resume: Duration::from_millis(400), ..UNKNOWN.live_fixed.value },
-        "assumption: 2 s of setup, and a resume time between published Xen downtimes of 60 and 750 ms",
+        LiveOverhead { resume: Duration::from_secs(3), ..UNKNOWN.live_fixed.value },
+        "assumption: 2 s of setup, and 3 s for the pause of a few seconds in XCP-ng's guide to VM migration",
     ),
     longest_fixed: Fact::unverified(
-        LiveOverhead { resume: Duration::from_secs(1), ..UNKNOWN.longest_fixed.value },
-        "assumption: up to 8 s of setup, and 1 s to resume",
+        LiveOverhead { resume: Duration::from_secs(10), ..UNKNOWN.longest_fixed.value },
+        "assumption: up to 8 s of setup, and 10 s to resume, because that guide gives no upper limit",
     ),
     concurrent_migrations: Fact::verified(
         10,

@@ -27,6 +27,15 @@ pub(super) fn left_out(plan: &Plan, log: &MigrationLog, screened: &Screened) -> 
         Vec::from_iter(parts.map(|(number, reason)| format!("{} {reason}", migrations(*number))));
     let mut sentences =
         Vec::from_iter((!parts.is_empty()).then(|| format!("Ignored {}.", list(parts, 3))));
+    if let Some(origin) = screened.other_platform.iter().find_map(|entry| entry.origin) {
+        sentences.push(format!(
+            "Ignored {} from {}, because the platform of this plan is {}. Use a log of this cluster, \
+             or correct the platform.",
+            migrations(screened.other_platform.len()),
+            origin.name(),
+            plan.platform_facts().name
+        ));
+    }
     if !screened.too_slow.is_empty() {
         let times = screened.too_slow.iter().map(|entry| {
             format!("{} in {}", excerpt(&entry.vm), rounded_time(entry.total.unwrap_or_default()))
@@ -80,10 +89,10 @@ pub(super) fn overlaps(checked: &CheckedCalibration, logged: &[LoggedMigration])
         Some([lowest, highest]) => Some(format!(
             "{subject}, which shows only that one alone reaches between {lowest} and {highest}. {} \
              For an exact rate, add the log of a migration that ran alone.",
-            if checked.accepted.rate.is_some() {
-                "The nearest of these rates replaces the plan's."
-            } else {
-                "The plan keeps its rate."
+            match checked.accepted.rate {
+                Some(rate) if rate == lowest => "The lower rate replaces the plan's.",
+                Some(_) => "The higher rate replaces the plan's.",
+                None => "The plan keeps its rate.",
             }
         )),
         None if checked.accepted.rate.is_none() => None,
