@@ -246,10 +246,7 @@ fn judge(
         return Err(Message::requirement(false, "not met. No way to make the changes was found."));
     }
     let accepted = &options.accepted_checks();
-    let (plan, after) = match result.remedy() {
-        Some(fix) => (&fix.then.plan, &fix.then.assessment),
-        None => (&result.plan, &result.after),
-    };
+    let (plan, after) = result.after_all_steps();
     let reboot = result.rebooting().map(|(plan, assessment)| {
         Requirement::new(plan, assessment, failures, accepted).during_reboot()
     });

@@ -80,8 +80,8 @@
                 state = "$($vmHost.ConnectionState)"; haState = $summary.Runtime.DasHostState.State
                 memory = [long] ($vmHost.MemoryTotalGB * 1GB); cores = $vmHost.NumCpu
                 threads = $summary.Hardware.NumCpuThreads; totalMhz = $vmHost.CpuTotalMhz; usedMhz = $vmHost.CpuUsageMhz
-                vsanMembers = @($summary.Runtime.VsanRuntimeInfo.MembershipList | Where-Object { $_ }).Count
-                vsanDiskIssues = @($summary.Runtime.VsanRuntimeInfo.DiskIssues | Where-Object { $_ }).Count
+                vsanMembers = ($summary.Runtime.VsanRuntimeInfo.MembershipList | Measure-Object).Count
+                vsanDiskIssues = ($summary.Runtime.VsanRuntimeInfo.DiskIssues | Measure-Object).Count
                 tiering = "$($vmHost.ExtensionData.Hardware.MemoryTieringType)"
                 networks = @($vmHost.ExtensionData.Network.Value)
                 networkNames = @(foreach ($id in $vmHost.ExtensionData.Network.Value) {

@@ -57,16 +57,13 @@ fn all_placements(plan: &Plan) -> impl Iterator<Item = Plan> {
     })
 }
 
-#[derive(Debug, Default)]
-struct Tally {
-    found: u64,
-    needlessly_empty: u64,
-}
+/// The seeds for which the search by moves misses the passing placement.
+const MISSED_BY_MOVES: [u64; 1] = [80];
 
 #[test]
 fn finds_a_passing_placement_where_the_even_spread_fails() {
     let range = cases(24);
-    let (mut clusters, mut tallies) = (0, [Tally::default(), Tally::default()]);
+    let mut clusters = 0;
     for seed in range.start.. {
         let plan = small_plan(seed);
         let spread = assess_checks(&plan, Effort::THOROUGH).unwrap();
@@ -79,30 +76,28 @@ fn finds_a_passing_placement_where_the_even_spread_fails() {
             continue;
         }
         let starts = [plan.clone(), placed(&plan, &spread.cluster, &spread.placement)];
-        for (start, tally) in starts.iter().zip(&mut tallies) {
+        for (start, is_by_moves) in starts.iter().zip([false, true]) {
             let analysis = Analysis::new(start, Effort::THOROUGH);
             let change = analysis.overview().unwrap().placement();
             let Some(proposed) =
                 change.ok().map(|change| change.plan()).filter(|plan| passes(plan))
             else {
-                println!("seed {seed}: no placement was found");
+                assert!(
+                    is_by_moves && MISSED_BY_MOVES.contains(&seed),
+                    "seed {seed}: no placement"
+                );
                 continue;
             };
-            tally.found += 1;
-            tally.needlessly_empty += u64::from(
-                !uses_all_hosts(proposed)
-                    && all_placements(&plan).filter(uses_all_hosts).any(|plan| passes(&plan)),
+            assert!(
+                uses_all_hosts(proposed)
+                    || !all_placements(&plan).filter(uses_all_hosts).any(|plan| passes(&plan)),
+                "seed {seed}: a host is needlessly empty"
             );
         }
         clusters += 1;
         if clusters == range.end - range.start {
             break;
         }
-    }
-    println!("{clusters} clusters, from scratch and by moves: {tallies:?}");
-    for tally in tallies {
-        assert!(tally.found * 100 >= clusters * 95, "{tally:?}");
-        assert!(tally.needlessly_empty * 100 <= tally.found * 5, "{tally:?}");
     }
 }
 

@@ -4,7 +4,7 @@
 use headroom::analyze;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::edit::typed::{Size, TypedCluster};
-use headroom_model::model::{HostGroup, Plan, Scheduler, VmGroup, member_name};
+use headroom_model::model::{HostGroup, Plan, VmGroup, member_name};
 use headroom_model::units::Memory;
 use headroom_solver::cluster::Dimension;
 use headroom_text::report::brief::{AdviceName, Brief};
@@ -152,7 +152,7 @@ fn broken_promises(promised: (SummaryStatus, u32, u32), real: &Plan) -> Vec<Stri
 
 #[test]
 fn the_answers_hold_for_every_cluster_that_fits_the_words() {
-    let (mut faults, mut by_memory, mut runs) = (Vec::new(), Vec::new(), [0, 0]);
+    let mut faults = Vec::new();
     for seed in sample(CLUSTERS).into_iter().chain(RARE_SEEDS) {
         let (plan, random) = (cluster(seed), &mut Random::new(seed + 1_000));
         let analysis = analyze(&plan);
@@ -176,13 +176,10 @@ fn the_answers_hold_for_every_cluster_that_fits_the_words() {
         let mut plan = overview.plan().clone();
         plan.probe = Some(headroom.size);
         let promised = (overview.status(), overview.failures().count().unwrap(), headroom.vms);
-        let weighs_memory = plan.policy.scheduler.is_some_and(|mode| mode != Scheduler::Any);
         for _ in 0..FILLINGS {
             let broken = broken_promises(promised, &real_cluster(&plan, &words, random));
-            runs[usize::from(weighs_memory)] += 1;
             if !broken.is_empty() {
-                let list = if weighs_memory { &mut by_memory } else { &mut faults };
-                list.push(format!("seed {seed} on {}: {broken:?}; {words}", plan.platform_key()));
+                faults.push(format!("seed {seed} on {}: {broken:?}; {words}", plan.platform_key()));
             }
         }
         let added = VmGroup::new("new-01", headroom.size.memory, headroom.size.vcpus);
@@ -190,9 +187,7 @@ fn the_answers_hold_for_every_cluster_that_fits_the_words() {
         let typed_in = analyze(&plan).overview().unwrap().status();
         assert!(typed_in.recovers(), "seed {seed}: {typed_in:?} with {} more", headroom.vms);
     }
-    println!("{runs:?} runs; by memory: {by_memory:#?}");
     assert!(faults.is_empty(), "{faults:#?}");
-    assert!(by_memory.len() <= ((runs[0] + runs[1]) / 100).max(1), "{by_memory:#?}");
 }
 
 #[test]

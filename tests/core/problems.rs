@@ -130,7 +130,8 @@ fn severities_in_source() -> Severities {
 }
 
 /// The codes that only import notes have.
-const NOTE_CODES: [&str; 10] = [
+const NOTE_CODES: [&str; 11] = [
+    "UNREAD_HOST",
     "MERGED_DATACENTERS",
     "LOCAL_SNAPSHOT",
     "OLDER_SOFTWARE",

@@ -88,9 +88,9 @@ fn every_subcommand_fits_the_width() {
     );
     let log = write_file(
         "wide-migration.log",
-        "Job type: Completed\nOperation: Outgoing migration\nTime elapsed: 9000 ms\n\
-         Memory processed: 3.5 GiB\nMemory total: 4.0 GiB\nMemory bandwidth: 410.0 MiB/s\n\
-         Total downtime: 120 ms\nSetup time: 30 ms\n",
+        "2026-01-05 10:00:00 The Virtual Machine Management service initiated the live migration of \
+         virtual machine 'a' to destination host 'h2'.\n2026-01-05 10:00:30 The Virtual Machine Management \
+         service successfully completed the live migration of virtual machine 'a' with a blackout time of 0.4 seconds.\n",
     );
     run_within_width(&["assess", "--require", "1", &new], 1);
     run_within_width(&["assess", "--cluster", "other", &new], 2);

@@ -185,7 +185,7 @@ fn an_update_of_only_vms_does_not_confirm_a_planned_upgrade() {
     let full = without(&export(SMALL, ""), &["Beta"]);
     let job = Job::new("planned-upgrade", &full, &["--set", "hosts[a1].memoryMib=200GiB"]);
     let output = job.update(&without(&full, &["Cores", ",100,"]), &["--strict"]);
-    assert!(output.status == 1 && output.stderr.contains("hosts were not refreshed"), "{output:?}");
+    assert!(output.status == 1 && output.stderr.contains("no inventory confirms"), "{output:?}");
     job.assert_passes(&full, &["--strict"]);
 }
 

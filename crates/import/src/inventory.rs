@@ -2,7 +2,6 @@
 //!
 //! Every format produces an inventory, and only `assemble` converts it to a plan.
 
-use crate::cells::differing_hosts::TellingColumn;
 use headroom_model::base::problem::Problem;
 use headroom_model::base::{Interner, Lookup};
 
@@ -77,6 +76,14 @@ pub(crate) struct HostNotes {
     pub(crate) telling: Vec<TellingColumn>,
     /// Whether a cell other than a note shows that the row is a host, as its state or its rack does.
     pub(crate) is_described: bool,
+}
+
+/// A column that may tell whether a host is in service.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct TellingColumn {
+    pub(crate) index: usize,
+    /// Whether its header names a state, so that several of its values may mean “in service”.
+    pub(crate) is_state: bool,
 }
 
 /// An ignored column that splits the hosts into two groups, and may show which are in service.

@@ -60,6 +60,9 @@ const SLOW_SCAN_RATE: f64 = 2e9;
 /// Up to this sharing, a migration counts as alone. Tasks that follow each other overlap slightly.
 const MAX_SHARING_ALONE: Percent = Percent::new(110);
 
+/// A prediction is far from a log if they differ by more than this ratio.
+const MAX_RATIO: f64 = 1.3;
+
 /// The minimum number of pauses that give a range.
 const MIN_DOWNTIMES: usize = 3;
 

@@ -198,7 +198,7 @@ fn an_earlier_collectors_output_names_what_it_lacks() {
                 .iter()
                 .any(|problem| problem.cause.contains("The current one also records"))
         };
-        assert!(!warns(&current) && warns(&current.replace("#section revision\n2\n", "")));
+        assert!(!warns(&current) && warns(&current.replace("#section revision\n3\n", "")));
     }
 }
 

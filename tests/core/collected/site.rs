@@ -59,7 +59,7 @@ impl Host {
 fn envelope(kind: &str, sections: &[(&str, String)]) -> String {
     let sections: Vec<_> =
         sections.iter().map(|(name, text)| format!("#section {name}\n{text}\n")).collect();
-    format!("#headroom-inventory 1 {kind}\n#section revision\n2\n{}#end\n", sections.concat())
+    format!("#headroom-inventory 1 {kind}\n#section revision\n3\n{}#end\n", sections.concat())
 }
 
 fn each<T>(items: &[T], record: impl Fn(&T) -> Value) -> Value {
@@ -283,6 +283,7 @@ impl Site {
             ("corosync", self.corosync()),
             ("ceph-pools", json!([{"pool_name": "main", "size": 3, "min_size": 2}]).to_string()),
             ("ceph-monitors", json!(monitors).to_string()),
+            ("ceph-groups", "active+clean".to_owned()),
             ("devices", devices),
         ];
         sections.extend(

@@ -254,6 +254,14 @@ impl WhatIf {
         &self.rebooted
     }
 
+    /// The plan and its assessment once every condition of the answer is met.
+    pub fn after_all_steps(&self) -> (&Plan, &Assessment) {
+        match self.remedy() {
+            Some(fix) => (&fix.then.plan, &fix.then.assessment),
+            None => (&self.plan, &self.after),
+        }
+    }
+
     /// A free fix of the changed plan, if the changes would otherwise cost the cluster its status.
     pub fn remedy(&self) -> Option<&Action> {
         self.remedy.as_deref()

@@ -9,6 +9,7 @@
 //! Invariant: a recovery counts as successful only if it succeeds in every model.
 
 mod orders;
+mod runner;
 mod starts;
 mod weighing;
 

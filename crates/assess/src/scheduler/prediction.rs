@@ -75,6 +75,20 @@ pub struct Stranded {
 pub(super) type VmHost = (VmIndex, Option<HostIndex>);
 
 impl Prediction {
+    /// The least memory that the restarts leave on a surviving host.
+    pub(super) fn least_free_memory(&self, layout: &Layout) -> i64 {
+        let hosts = layout.cluster.host_indices();
+        let mut free =
+            Vec::from_iter(hosts.map(|host| layout.hard.on_host(host)[Dimension::Memory]));
+        for &(vm, host) in &self.restarts {
+            if let Some(host) = host {
+                free[host] -= layout.restart_memory()[vm.position()];
+            }
+        }
+        let survivors = layout.hard.open_hosts().filter(|host| !self.failed.contains(host));
+        survivors.map(|host| free[host]).min().unwrap_or(0)
+    }
+
     /// Evaluates the decisions of a scheduler. They may include running VMs that it displaces.
     pub(super) fn new(layout: &Layout, failed: &[HostIndex], decisions: Vec<VmHost>) -> Self {
         let decisions = Decisions::new(layout, failed, decisions);

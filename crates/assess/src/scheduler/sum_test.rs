@@ -20,15 +20,21 @@ pub(super) struct Rivals {
 }
 
 impl Rivals {
-    /// Adds one VM, and updates the greatest common divisors by Euclid's algorithm.
+    /// Adds one VM.
     pub(super) fn add(&mut self, demand: Size) {
         self.total += demand;
-        for (divisor, mut other) in self.divisor.0.iter_mut().zip(demand.0) {
-            while other != 0 {
-                (*divisor, other) = (other, *divisor % other);
-            }
+        for (divisor, other) in self.divisor.0.iter_mut().zip(demand.0) {
+            *divisor = common_divisor(*divisor, other);
         }
     }
+}
+
+/// The greatest common divisor, by Euclid's algorithm.
+pub(super) fn common_divisor(mut first: i64, mut second: i64) -> i64 {
+    while second != 0 {
+        (first, second) = (second, first % second);
+    }
+    first
 }
 
 /// A cost of 1, in fixed point. Costs are rounded down, which only makes the test stricter.

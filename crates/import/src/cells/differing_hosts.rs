@@ -9,16 +9,8 @@ use headroom_model::base::code;
 
 use crate::headers::column_header::{ColumnHeader, compact};
 use crate::headers::meaning::Meaning;
-use crate::inventory::HostRecord;
+use crate::inventory::{HostRecord, TellingColumn};
 use crate::readings::{self, ColumnPlace, Inquiry, Subject};
-
-/// A column that may tell whether a host is in service.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct TellingColumn {
-    index: usize,
-    /// Whether its header names a state, so that several of its values may mean “in service”.
-    is_state: bool,
-}
 
 /// The column with this header, unless it only describes or identifies the hardware.
 pub(super) fn telling(header: &ColumnHeader, index: usize) -> Option<TellingColumn> {

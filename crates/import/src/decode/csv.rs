@@ -7,11 +7,11 @@ use csv_core::{ReadFieldResult, ReaderBuilder};
 use headroom_document::limits;
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::size_table::starts_with_digit;
 use headroom_model::base::words::counted;
 
 use crate::decode::sheet::Sheet;
 use crate::report::refusal;
-use crate::values::is_amount;
 
 /// Parses delimited text. Returns its rows, including blank ones, and the detected separator.
 pub fn read(text: &str) -> Result<(Sheet, char), Problem> {
@@ -68,12 +68,12 @@ pub(crate) fn read_with(
     Ok((sheet, warning.into_iter().chain(swallowed).collect()))
 }
 
-/// The warning for a row of several lines, if a later one would be a row with as many cells and an
-/// amount. Two stray quotes then probably enclose it.
+/// The warning for a row of several lines, if a later one would be a row with as many cells and a
+/// number. Two stray quotes then probably enclose it.
 fn swallowed_rows(row: &str, separator: char, cells: usize, line: usize) -> Option<Problem> {
     let is_row = |line: &&str| {
         let fields = line.split(separator).map(str::trim);
-        cells > 1 && fields.clone().count() == cells && fields.clone().any(is_amount)
+        cells > 1 && fields.clone().count() == cells && fields.clone().any(starts_with_digit)
     };
     let rows = row.lines().skip(1).filter(is_row).count() as u64;
     (rows > 0).then(|| {

@@ -38,7 +38,10 @@ pub(crate) fn classify_tables<'a>(
 ) -> Vec<Table<'a>> {
     let host_names: Interner<String> = tables.iter().flat_map(Table::own_host_names).collect();
     let products = Vec::from_iter(tables.iter().map(|table| {
-        table.product_column(&host_names).or_else(|| table.hypervisor_beside_names(&tables))
+        table
+            .product_column(&host_names)
+            .or_else(|| table.hypervisor_beside_names(&tables))
+            .or_else(|| table.full_names_of_hosts())
     }));
     for (table, product) in tables.iter_mut().zip(products) {
         if let Some(index) = product {
@@ -342,6 +345,16 @@ impl Table<'_> {
         let rows = self.rows.iter().filter(|_| is_only_name);
         let names = Interner::from_iter(rows.map(|row| row.cell(index).trim().to_lowercase()));
         if names.len() == self.rows.len() { names } else { Interner::default() }
+    }
+
+    /// Finds a name column that repeats the host of each row with its domain, and so names no VM.
+    fn full_names_of_hosts(&self) -> Option<usize> {
+        let (host, name) = (self.header.find_phrase(HOST_NAMES)?, self.header.find_phrase("name")?);
+        let repeats = |row: &Row<'_>| {
+            row.cell(name).split_once('.').is_some_and(|(short, _)| short == row.cell(host))
+        };
+        (!self.has_vendor_format() && !self.rows.is_empty() && self.rows.iter().all(repeats))
+            .then_some(name)
     }
 
     /// Finds a column “Hypervisor” beside another one that names each host. It has their software,

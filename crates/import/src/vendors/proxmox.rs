@@ -1,6 +1,6 @@
 //! Reads the HA id and the CPU load of Proxmox VE guests.
 
-use super::collected::proxmox::service_id;
+use super::collected::fields::service_id;
 use super::{Vendor, proxmox_cluster};
 use crate::cells::cpu_load::set_vm_share;
 use crate::cells::mapped_table::Entry;

@@ -93,6 +93,7 @@ fn the_hardware_of_a_spare_host_raises_no_question() {
     for (header, cells) in columns {
         for is_placed in [true, false] {
             let opened = open(&list(header, cells, 20, is_placed));
+            assert!(opened.plan.hosts.iter().all(|host| host.memory.kib() > 0), "{header}");
             assert_eq!(status(&opened.plan), Safe, "{header}: {:?}", opened.problems);
         }
     }

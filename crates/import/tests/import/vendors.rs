@@ -48,7 +48,7 @@ fn line_endings_and_a_byte_order_mark_change_nothing() {
 fn detects_cluster_manager() {
     let collected = KUBEVIRT.replace(
         r#""kind":"Node""#,
-        r#""kind":"Node","fencing":true,"otherPodRequests":{"memory":0,"cpu":0}"#,
+        r#""kind":"Node","fences":"any","otherPodRequests":{"memory":0,"cpu":0}"#,
     );
     for (files, manager) in [
         (&[&*collected][..], PlatformId::KubeVirt),

@@ -11,8 +11,8 @@ use headroom_model::units::{ByteRate, Percent};
 
 use super::screening::Screened;
 use super::{
-    Calibration, LoggedMigration, candidates, find_size, find_vm_group, lower_median, sharing,
-    total,
+    Calibration, LoggedMigration, MAX_RATIO, candidates, find_size, find_vm_group, lower_median,
+    sharing, total,
 };
 use crate::precopy::{Times, outcome};
 use crate::{Environment, VmInputs, goodput};
@@ -23,8 +23,7 @@ const TOLERANCE: f64 = 0.02;
 /// The error of a logged migration that is predicted not to finish.
 const UNFINISHED_ERROR: f64 = 5.0;
 
-/// A prediction is far from a log if they differ by more than this ratio, and by more than this time.
-pub(super) const MAX_RATIO: f64 = 1.3;
+/// A mismatch is reported only if it also exceeds this time.
 const MAX_DIFFERENCE: Duration = Duration::from_secs(3);
 
 /// The values that the logs suggest, divided by the result of the replay.

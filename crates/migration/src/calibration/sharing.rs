@@ -4,14 +4,13 @@
 //! connection limits it, and n · r if the link does. The logs do not show which, so the plan's rate
 //! changes only if it is outside that range, or if it cannot explain how slow they were together.
 
-use super::replay::MAX_RATIO;
 use std::time::Duration;
 
 use headroom_model::model::Plan;
 use headroom_model::settings::EffectiveNetwork;
 use headroom_model::units::{ByteRate, Percent};
 
-use super::{LoggedMigration, find_speed, lower_median};
+use super::{LoggedMigration, MAX_RATIO, find_speed, lower_median};
 use crate::goodput;
 
 /// Rates and times within this ratio of each other count as equal.

@@ -1,7 +1,7 @@
 //! The facts about hosts and VMs for which a platform refuses a migration.
 
 use headroom_model::base::Interner;
-use headroom_model::settings::processors::{compatibility_mode, generation_key, processors};
+use headroom_model::settings::processors::{compatibility_mode, generation_key};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -30,17 +30,17 @@ impl MoveNeeds {
             ages.flat_map(|age| age.hosts.iter().map(|host| (host.clone(), age.newer_versions)));
         let limited = plan.vms.iter().enumerate().filter(|(_, vm)| vm.limited_by.needs_steps());
         let limits = limited.map(|(group, vm)| (group, vm.limited_by.clone()));
-        let is_open = plan.policy.processor_compatibility.is_none() && processors(plan).len() > 1;
+        // A host that is being drained is no longer in service, and counts too.
+        let hosts = plan.hosts.iter().filter(|_| plan.policy.processor_compatibility.is_none());
         let mut keys = Interner::default();
-        let generations = plan
-            .hosts
-            .iter()
-            .filter(|_| is_open)
-            .map(|host| Some(keys.insert_full(generation_key(host.processor.as_deref()?)).0));
+        let mut generations = Vec::from_iter(
+            hosts.map(|host| Some(keys.insert_full(generation_key(host.processor.as_deref()?)).0)),
+        );
+        generations.retain(|_| keys.len() > 1);
         MoveNeeds {
             limits: Arc::new(inserted(limits)),
             ages: Arc::new(inserted(ages)),
-            generations: generations.collect(),
+            generations: generations.into(),
             cpu_mode: compatibility_mode(plan.platform),
         }
     }

@@ -108,7 +108,7 @@ fn a_vm_restarts_if_the_target_has_an_incompatible_cpu() {
     // Between generations, a live migration needs a check first.
     let assert_no_unchecked_move = |text: String| {
         let mut live = text.lines().filter(|line| line.contains("Mode = 'live'")).peekable();
-        assert!(live.peek().is_none() || text.contains("Check the target's CPU"), "{text}");
+        assert!(live.peek().is_none() || text.contains("check the target's CPU"), "{text}");
         assert!(live.all(|line| !line.contains("'h3'")), "{text}");
     };
     for kind in ["fewest-moves", "moves"] {

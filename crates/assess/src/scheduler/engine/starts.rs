@@ -7,11 +7,14 @@ use headroom_solver::cluster::{HostIndex, VmIndex};
 
 use crate::scheduler::layout::{Layout, RestartBatch};
 
-/// The VMs from the largest to the smallest. Those that a scheduler cannot tell apart are of one *kind*.
+/// The VMs of each *tier* from the largest to the smallest. Pacemaker has a tier for each priority, and
+/// starts one after another. VMs that a scheduler cannot tell apart are of one *kind*.
 pub(super) struct Starts {
     vms: Vec<VmIndex>,
     /// For each VM, the position of the first one of its kind.
     kinds: Vec<usize>,
+    /// The same for its tier.
+    tiers: Vec<usize>,
 }
 
 impl Starts {
@@ -25,8 +28,9 @@ impl Starts {
             let guest = simulator.guest(&layout.cluster.vms[vm]);
             (layout.restart_memory()[vm.position()], guest.configured, guest.vcpus)
         };
+        let tier = |batch: &RestartBatch| simulator.is_pacemaker.then_some(batch.priority);
         sort_by_key(&mut members, |(vm, batch)| {
-            (Reverse(size(*vm)), batch.priority, simulator.orders[0].ranks[*vm])
+            (tier(batch), Reverse(size(*vm)), simulator.orders[0].ranks[*vm])
         });
         let is_like = |(vm, batch): &(VmIndex, &RestartBatch),
                        (other, its): &(VmIndex, &RestartBatch)| {
@@ -44,33 +48,42 @@ impl Starts {
                 || same_size.find(|at| is_like(member, &members[*at])).map(|at| kinds[at]);
             kinds.push(previous.or_else(earlier).unwrap_or(position));
         }
-        Starts { vms: members.into_iter().map(|(vm, _)| vm).collect(), kinds }
+        let first_of = |own| members.partition_point(|(_, batch)| tier(batch) < tier(own));
+        let tiers = members.iter().map(|(_, batch)| first_of(batch)).collect();
+        Starts { vms: members.iter().map(|(vm, _)| *vm).collect(), kinds, tiers }
     }
 
-    pub(super) fn largest_first(&self) -> &[VmIndex] {
-        &self.vms
+    /// All VMs but the largest of each tier, and those.
+    pub(super) fn split_off_largest(&self) -> (Vec<VmIndex>, Vec<VmIndex>) {
+        let vms = |is_largest: bool| {
+            let positions = (0..self.vms.len()).filter(|at| (self.tiers[*at] == *at) == is_largest);
+            positions.map(|at| self.vms[at]).collect()
+        };
+        (vms(false), vms(true))
     }
 
     /// Whether all orders are the same to the scheduler.
     pub(super) fn are_alike(&self) -> bool {
-        self.kinds.iter().all(|kind| *kind == 0)
+        self.kinds == self.tiers
     }
 
-    /// One order for each sequence of kinds, or `None` if there are more than `limit`.
-    pub(super) fn distinct_orders(&self, limit: usize) -> Option<Vec<Vec<VmIndex>>> {
-        // Each VM multiplies the count by the positions so far, of which those of its kind are equal.
+    /// One order for each sequence of kinds, or `None` if they have more than `max_starts` VMs in total.
+    pub(super) fn distinct_orders(&self, max_starts: usize) -> Option<Vec<Vec<VmIndex>>> {
+        // Each VM multiplies the count by the positions so far in its tier, of which those of its kind are equal.
         let (mut count, mut members) = (1, vec![0; self.vms.len()]);
         for (position, kind) in self.kinds.iter().enumerate() {
             members[*kind] += 1;
-            count = count * (position + 1) / members[*kind];
-            (count <= limit).then_some(())?;
+            count = count * (position - self.tiers[position] + 1) / members[*kind];
+            (count * self.vms.len() <= max_starts).then_some(())?;
         }
-        // A VM is inserted anywhere after the last one of its kind.
+        // A VM is inserted anywhere in its tier after the last one of its kind.
         let mut orders: Vec<Vec<usize>> = vec![Vec::new()];
         for (position, kind) in self.kinds.iter().enumerate() {
             let extend = |order: &Vec<usize>| {
-                let first =
-                    order.iter().rposition(|at| self.kinds[*at] == *kind).map_or(0, |at| at + 1);
+                let first = order
+                    .iter()
+                    .rposition(|at| self.kinds[*at] == *kind)
+                    .map_or(self.tiers[position], |at| at + 1);
                 let places = first..=order.len();
                 Vec::from_iter(places.map(|at| [&order[..at], &[position], &order[at..]].concat()))
             };

@@ -18,6 +18,7 @@
 //! - A set closes at most one node to the VM for each other member.
 //!
 //! If these least gains exceed the failed nodes' demand for every VM, running or not, each VM finds a node.
+//! A gain is a multiple of the common divisor of all demands, so each least gain is rounded up to one.
 //! VMs of a lower priority are assigned later, so the argument for each priority leaves them out.
 //!
 //! # The default strategy
@@ -25,6 +26,7 @@
 //! With sets of two, running VMs stay, and `balance_bound` applies. A node's count includes only the resources that are
 //! assigned so far, so its lead over another node is at most its number of VMs.
 
+use crate::scheduler::sum_test::common_divisor;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -117,7 +119,7 @@ fn by_capacity(
     scarce: usize,
     priorities: Range<i64>,
 ) -> Option<Vec<Condition>> {
-    let mut nodes = vec![Residents::default(); cib.node_count()];
+    let (mut nodes, mut divisor) = (vec![Residents::default(); cib.node_count()], 0);
     // The largest demand for each combination of possible owners and number of partners.
     let mut victims: BTreeMap<(Option<usize>, usize), i64> = BTreeMap::new();
     for (index, profile) in cib.profiles.iter().enumerate() {
@@ -129,6 +131,7 @@ fn by_capacity(
         for resource in &cib.by_profile[index] {
             let (running, restarting) =
                 (cib.demand(*resource, false)[scarce], cib.demand(*resource, true)[scarce]);
+            divisor = common_divisor(common_divisor(divisor, running), restarting);
             node.running += running;
             node.restarting += restarting;
             node.largest = node.largest.max(running);
@@ -144,14 +147,15 @@ fn by_capacity(
     (!layout.hard.open_hosts().any(is_overdrawn)).then_some(())?;
     // An unlimited capacity must not overflow the sums. A lower one only makes the conditions stricter.
     let capacity_limit = 4 * nodes.iter().map(|node| node.restarting).sum::<i64>();
+    let above = |amount: i64| (amount.div_euclid(divisor.max(1)) + 1) * divisor.max(1);
     let condition = |((allowed, partners), demand): ((Option<usize>, usize), i64)| {
         let (mut costs, mut savings, mut margin) = (vec![0; nodes.len()], Vec::new(), 0_i64);
         for host in layout.hard.open_hosts() {
             let node = nodes[host];
             let free = cib.capacity(host)[scarce].min(capacity_limit) - node.running;
-            let min_gain = (free - node.largest + 1).min(-node.displaceable);
+            let min_gain = above(free - node.largest).min(-node.displaceable);
             let gain = if permits(layout, allowed, host) {
-                min_gain.max(free - demand + 1)
+                min_gain.max(above(free - demand))
             } else {
                 min_gain
             };

@@ -25,6 +25,7 @@ mod colocation;
 mod constraint;
 mod counted;
 mod cursors;
+pub(super) mod first_fit;
 pub(super) mod imported;
 mod nodes;
 mod order;

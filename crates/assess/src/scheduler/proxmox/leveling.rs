@@ -9,11 +9,11 @@
 //! nodes have different ratios of both. Memory alone then does not decide.
 
 use super::bound::MinMax;
-use headroom_solver::cluster::{Dimension, HostIndex, Size, VmIndex};
+use headroom_solver::cluster::{Dimension, HostIndex, VmIndex};
 
 use super::Manager;
 use crate::scheduler::layout::Layout;
-use crate::scheduler::sum_test::Rivals;
+use crate::scheduler::sum_test::common_divisor;
 use crate::scheduler::topsis::{CPU, MEMORY, PEAK_WEIGHTS};
 
 /// The share of memory that a share of the CPUs can outweigh, if both are about equally full.
@@ -71,7 +71,7 @@ impl Manager {
         let allowance = self.allowance(layout, &online, services());
 
         // The others, by their configured memory. Each has at least `per_demand` of it for its demand.
-        let (mut others, mut per_demand) = (Rivals::default(), f64::INFINITY);
+        let (mut others, mut step, mut per_demand) = (0, 0, f64::INFINITY);
         let (size, mut widest) = (self.guests[last].memory, 0.0_f64);
         let mut is_by_memory = online.iter().all(|host| {
             (nodes[*host].cpus, nodes[*host].installed) == (first.cpus, first.installed)
@@ -83,13 +83,11 @@ impl Manager {
             // A smaller guest with more vCPUs may raise the peak further.
             widest = widest.max(allowance(guest.vcpus) - share(size - guest.memory).max(0.0));
             if vm != last {
-                let mut configured = Size::ZERO;
-                configured[Dimension::Memory] = guest.memory;
-                others.add(configured);
+                (others, step) = (others + guest.memory, common_divisor(step, guest.memory));
                 per_demand = per_demand.min(guest.memory as f64 / demand(vm).max(1) as f64);
             }
         }
-        let step = others.divisor[Dimension::Memory].max(1);
+        let step = step.max(1);
         let in_steps = |kib: f64| (kib.max(0.0) / step as f64).ceil() as i64 * step;
         let may_overload = |host: &HostIndex| {
             let room = layout.hard.on_host(*host)[Dimension::Memory] - demand(last);
@@ -97,7 +95,7 @@ impl Manager {
                 if room < 0 { 0 } else { in_steps((room + 1) as f64 * per_demand.min(1e6)) };
             let used = self.usage[*host].memory + received + size;
             let share = used as f64 / nodes[*host].installed as f64 - widest;
-            let mut left = others.total[Dimension::Memory] - received;
+            let mut left = others - received;
             left >= 0
                 && online.iter().filter(|other| *other != host).all(|other| {
                     let level = share * nodes[*other].installed as f64;

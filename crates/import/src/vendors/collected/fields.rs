@@ -79,3 +79,12 @@ pub(crate) fn split_list(text: &str) -> impl Iterator<Item = &str> {
 pub(super) fn of_type<'a>(records: &'a [Value], kind: &'a str) -> impl Iterator<Item = &'a Value> {
     records.iter().filter(move |record| record.text("type") == kind)
 }
+
+/// The id by which Proxmox VE's HA addresses a row of `/cluster/resources`, such as `vm:100` for `qemu/100`.
+pub(crate) fn service_id(resource_id: &str) -> Option<String> {
+    match resource_id.split_once('/')? {
+        ("qemu", number) => Some(format!("vm:{number}")),
+        ("lxc", number) => Some(format!("ct:{number}")),
+        _ => None,
+    }
+}

@@ -7,6 +7,7 @@
 //! section `resources` lists the nodes and guests. It is read first, because the HA sections refer
 //! to them and override their states.
 
+use super::fields::service_id;
 use headroom_model::settings::processors::processors;
 use std::collections::BTreeMap;
 
@@ -195,15 +196,6 @@ pub(crate) fn cpu_load(cluster: &CollectedCluster, resources: &[Value]) -> Optio
     }
     let total = libm::round(loads.values().sum()) as u64;
     (total > 0).then(|| Megahertz::new(total))
-}
-
-/// The id by which HA addresses a row of `/cluster/resources`, such as `vm:100` for `qemu/100`.
-pub(crate) fn service_id(resource_id: &str) -> Option<String> {
-    match resource_id.split_once('/')? {
-        ("qemu", number) => Some(format!("vm:{number}")),
-        ("lxc", number) => Some(format!("ct:{number}")),
-        _ => None,
-    }
 }
 
 fn read_host(node: &Value) -> HostGroup {

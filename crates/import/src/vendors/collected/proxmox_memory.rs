@@ -12,8 +12,8 @@ use headroom_model::units::Memory;
 use serde_json::Value;
 
 use super::CollectedCluster;
+use super::fields::service_id;
 use super::fields::{Fields, of_type};
-use super::proxmox::service_id;
 
 /// Raises the memory in use of the guests. `resources` are the rows of `/cluster/resources`.
 pub(crate) fn apply_host_view(cluster: &mut CollectedCluster, resources: &[Value]) {

@@ -308,7 +308,7 @@ fn ha_is_unconfirmed_without_working_fencing() {
     };
     let watching =
         |host: &str| json!({"selector": {"matchLabels": {"kubernetes.io/hostname": host}}});
-    let (passes, fails, is_open) = (CheckState::Pass, CheckState::Fail, CheckState::Unconfirmed);
+    let (passes, fails, is_open) = (CheckState::Assumed, CheckState::Fail, CheckState::Unconfirmed);
     for (pod, checks, policy, expected) in [
         (&harvester, String::new(), r#"{"enable":true,"period":300}"#, passes),
         (&harvester, String::new(), r#"{"enable": false}"#, is_open),

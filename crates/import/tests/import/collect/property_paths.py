@@ -47,7 +47,7 @@ VARIABLES["$_"] += ["host.PhysicalNic", "option.OptionValue"]
 # The objects and members of PowerCLI, PowerShell and the script itself.
 NOT_IN_API = re.compile(
     r"\$(Object|cluster|datastore|gzip|inventory|link|bytes|network|packed|rule|vm|vmHost)\."
-    r"|\$_\.datastores$|\$vmotion\.Count$|\)\.(Host|Name|Replace|Sum|TrimEnd)$"
+    r"|\$_\.datastores$|\$vmotion\.Count$|\)\.(Count|Host|Name|Replace|Sum|TrimEnd)$"
 )
 DATA_TYPES = [VmomiSupport.GetVmodlType(name) for name in list(VmomiSupport._dataDefMap)]
 

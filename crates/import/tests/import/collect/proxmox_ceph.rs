@@ -56,10 +56,13 @@ fn a_fault_of_one_node_forbids_the_loss_of_another() {
     assert!(may_drain(&plan, "pve2"));
     for (from, to) in [
         (
-            r#""id":30,"host":"pve3","in":1,"status":"up""#,
-            r#""id":30,"host":"pve3","in":1,"status":"down""#,
+            r#""host":"pve3","id":30,"in":1,"status":"up""#,
+            r#""host":"pve3","id":30,"in":1,"status":"down""#,
         ),
-        (r#""pve3","in":1,"status":"up""#, r#""pve3","in":0,"status":"down""#),
+        (
+            r#"30,"in":1,"status":"up","type":"osd"},{"host":"pve3","id":31,"in":1,"status":"up""#,
+            r#"30,"in":0,"status":"down","type":"osd"},{"host":"pve3","id":31,"in":0,"status":"down""#,
+        ),
         (r#""name":"pve3","quorum":1"#, r#""name":"pve3""#),
     ] {
         let plan = collect("pve-ceph", &replace_text(&healthy(), from, to));
@@ -72,8 +75,8 @@ fn a_fault_of_one_node_forbids_the_loss_of_another() {
 fn a_drive_whose_copies_are_rebuilt_is_no_fault() {
     let replies = replace_text(
         &healthy(),
-        r#""id":30,"host":"pve3","in":1,"status":"up""#,
-        r#""id":30,"host":"pve3","in":0,"status":"down""#,
+        r#""host":"pve3","id":30,"in":1,"status":"up""#,
+        r#""host":"pve3","id":30,"in":0,"status":"down""#,
     );
     let plan = collect("pve-ceph-out", &replies);
     assert_eq!((summary(&plan).state(Storage), plan.hosts[2].drives), (Pass, Some(1)));
