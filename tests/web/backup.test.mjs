@@ -1,11 +1,11 @@
 // Saved plans outlast the browser, and a backup brings them to another profile. Puppeteer drives both browsers.
 import assert from 'node:assert/strict';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { dist, OPTIMIZED_ONLY, servePage } from './harness.mjs';
+import { dist, OPTIMIZED_ONLY, repository, servePage } from './harness.mjs';
 import { BROWSERS, launch } from './puppeteer.mjs';
 import { install } from './walk/in-page.mjs';
 
@@ -117,4 +117,30 @@ for (const name of BROWSERS) {
       assert.deepEqual([restored.plans, Object.values(restored.versions).sort()], [plans, Object.values(versions).sort()]);
     });
   }
+}
+
+for (const name of BROWSERS) {
+  test(`in ${name}, the storage, a backup and a fleet file of 0.9.0 open with their decisions and prices`, async (t) => {
+    const storage = JSON.parse(await readFile(join(repository, 'tests/links/web-app/storage-5.json'), 'utf8'));
+    const id = storage['headroom.last.v2'].split(' ')[1];
+    const fleet = JSON.stringify({ ...JSON.parse(storage[`headroom.fleet.v2.${id}`]), report: JSON.parse(storage[`headroom.report.v2.${id}`]) });
+    const backup = JSON.stringify({ format: 'headroom-plans', version: 1, plans: [fleet], saved: [{ id, time: 1 }] });
+    const { url } = await servePage(t);
+    for (const file of [undefined, backup, fleet]) {
+      const { page, call, click, menu, exit } = await start(t, name, await mkdtemp(join(profiles, 'released-')), url);
+      if (file) await call('openFiles', [['saved.headroom.json', file]]);
+      else await page.evaluate((entries) => { Object.assign(localStorage, entries); }, storage);
+      await page.waitForFunction(() => Object.keys(localStorage).some((key) => key.includes('.fleet.')));
+      await menu('Clusters from');
+      await click('main button', 'Client report$');
+      // The second visit finds the decisions in the plans.
+      for (const visit of [1, 2]) {
+        await page.waitForSelector('.shopping-list tfoot');
+        await call('idle');
+        assert.match(await page.$eval('.client-report', (report) => report.textContent), /Decision: Buy 1 host of 128 GiB and 16 cores\..*Note: Order by May.*Total: 9,500/, `visit ${visit}`);
+        await page.reload();
+      }
+      await exit();
+    }
+  });
 }

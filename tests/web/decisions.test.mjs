@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { accessibilityProblems, appStarted, launchBrowser, openPage, servePage, settled } from './harness.mjs';
+import { accessibilityProblems, appStarted, chooseFromMenu, launchBrowser, openPage, openView, servePage, settled } from './harness.mjs';
 import { inOneLine, pdfPages } from './paper.mjs';
 import { calculated } from './sizing.mjs';
 
@@ -38,7 +38,7 @@ test('decisions, notes and prices reach the paper and the CSV, and survive a rel
   assert.deepEqual(await accessibilityProblems(page), []);
 
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Export the shopping list as CSV').click()]);
-  assert.equal(await readFile(await file.path(), 'utf8'), '\ufeffCluster,Item,Quantity,Unit price,Price\r\nNorth,Host with 128 GiB and 32 cores,1,16500.50,16500.50\r\nTotal,,,,16500.50\r\n');
+  assert.equal(await readFile(await file.path(), 'utf8'), '\ufeffCluster,Item,Quantity,Unit price,Price\r\nNorth,Host with 128 GiB and 32 cores,1,16500.50,16500.50\r\nTotal,,,,16500.50\r\nNote,"Nothing is bought for South, where the risk remains.",,,\r\n');
   const printed = inOneLine(await pdfPages(page));
   for (const part of [/Buy 1 new host\. Total: 16,500\.50\. Nothing is bought for South/, /Note: =Order <b>by<\/b> May/, /Host with 128 GiB and 32 cores 1 16,500\.50 16,500\.50 Total 16,500\.50/]) assert.match(printed, part);
 
@@ -46,16 +46,18 @@ test('decisions, notes and prices reach the paper and the CSV, and survive a rel
   await appStarted(page);
   await page.locator('.shopping-list tfoot').getByText('16,500.50').waitFor();
 
-  const update = async (name, counts) => {
+  const update = async (name, counts, warning) => {
     await upload(page, name, estate(counts));
+    if (warning) await page.locator('.update-status').getByText(warning).waitFor();
     await page.getByRole('button', { name: /^Update \d/ }).click();
     await button(page, 'Client report').click();
     await page.locator('.client-report').getByText(name).first().waitFor();
   };
   await update('may.csv', { North: 19, South: 17, West: 6 });
   assert.equal(await page.getByLabel('Decision for North').inputValue(), host);
-  await update('june.csv', { North: 26, South: 17, West: 6 });
-  await page.locator('.client-report').getByText(`The earlier choice “${host}” no longer applies.`).waitFor();
+  await update('june.csv', { North: 26, South: 17, West: 6 }, `The decision “${host}” for North no longer applies`);
+  await page.locator('.client-report td').getByText(`The earlier choice “${host}” no longer applies.`).waitFor();
+  assert.match(await page.locator('.shopping-list').innerText(), /^There is nothing to buy\. The decision for North no longer applies/);
   assert.equal(await page.getByLabel('Note for North').inputValue(), '=Order <b>by</b> May');
   assert.deepEqual(problems, []);
 });
@@ -78,6 +80,11 @@ test('clusters in different datacenters stay separate, and a merge is listed onc
   await settled(page);
   await page.locator('.shopping-list').getByText('Buy 3 new hosts.').waitFor();
   assert.deepEqual(await listed(page), ['North, South and West | Host with 512 GiB and 32 cores | 3']);
+
+  await page.getByLabel('Decision for North').selectOption('No change');
+  await page.getByLabel('Decision for South').selectOption('');
+  await page.locator('.shopping-list').getByRole('rowheader', { name: 'South', exact: true }).waitFor();
+  assert.deepEqual((await listed(page)).map((row) => row.split(' | ')[0]), ['South', 'West']);
   assert.deepEqual(problems, []);
 });
 
@@ -149,5 +156,80 @@ test('a single cluster gets a client report, which outlasts a reload', async (t)
   await page.waitForFunction(() => Object.values(localStorage).some((text) => text.includes('price')));
   await page.reload();
   await page.locator('.shopping-list tfoot').getByText(total).waitFor();
+  assert.deepEqual(problems, []);
+});
+
+test('a merge is sized for the clusters that chose it', async (t) => {
+  const { page } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  await upload(page, 'april.csv', estate({ North: 22, South: 22, West: 22 }).replaceAll(/DC \w+/g, 'DC'));
+  await button(page, 'Size a replacement').click();
+  await page.locator('#sizing-memory-1').fill('256');
+  await calculated(page);
+  await button(page, 'Client report').click();
+  await button(page, 'Choose Option 1 for its 3 clusters').click();
+  const hosts = async (names) => {
+    const row = page.locator('.shopping-list tbody tr', { has: page.getByRole('rowheader', { name: names, exact: true }) });
+    return Number(await row.locator('td').nth(1).innerText());
+  };
+  const all = await hosts('North, South and West');
+  await page.getByLabel('Decision for South').selectOption('No change');
+  // 1,056 and 704 GiB of VMs fill at least five and three hosts, and one more may fail.
+  const two = await hosts('North and West');
+  assert.ok(all >= 6 && two >= 4 && two < all, `${all} and ${two}`);
+});
+
+test('the decision of a single cluster is in its plan, and outlasts an edit, its undo, a rename and an update', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  await upload(page, 'april.csv', estate({ North: 18 }));
+  await button(page, 'Import').click();
+  const openReport = async () => {
+    await page.locator('header.top').getByText('Report', { exact: true }).click();
+    await button(page, 'Add a decision and a shopping list').click();
+  };
+  await openView(page, 'plan/vms');
+  await page.locator('input[id$="---memoryMib"]').first().fill('18');
+  await openReport();
+  await page.getByLabel('Decision for North').selectOption('Buy 1 host of 128 GiB and 32 cores');
+  await page.getByLabel('Note for North').pressSequentially('In May');
+  await page.getByLabel(/^Unit price/).fill('9000');
+  await page.locator('header.top').getByRole('button', { name: 'Undo' }).click();
+  await chooseFromMenu(page, 'Rename or delete…');
+  await page.getByRole('button', { name: /^Rename: North/ }).click();
+  await page.getByLabel('New name').fill('Harbor');
+  await button(page, 'Rename').click();
+  await page.waitForFunction(() => document.activeElement.ariaLabel?.startsWith('Rename: Harbor'));
+  await page.keyboard.press('Escape');
+  await upload(page, 'may.csv', estate({ North: 19 }));
+  await button(page, 'Import').click();
+  await button(page, 'Update Harbor').click();
+  await openReport();
+  await page.locator('.shopping-list tfoot').getByText('9,000').waitFor();
+  assert.deepEqual(await listed(page), ['Harbor | Host with 128 GiB and 32 cores | 1']);
+  assert.equal(await page.getByLabel('Note for Harbor').inputValue(), 'In May');
+  assert.deepEqual(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('.fleet.'))), []);
+  assert.deepEqual(problems, []);
+});
+
+test('the update of a fleet names the entries of each cluster, keeps a new name, and can be undone', async (t) => {
+  const { page, problems } = await openEstate(t);
+  await page.locator('.fleet-name', { hasText: 'West' }).click();
+  await openView(page, 'plan');
+  await page.locator('input[id$="---memoryMib"]').first().fill('384');
+  await page.getByLabel('Plan name').fill('Coast');
+  await upload(page, 'may.csv', estate({ North: 8, South: 17, West: 6, East: 3 }).replace('North-vm7,16', 'North-vm7,20'));
+  await page.locator('.update-status').getByText(/^Coast: .*West-h0/).waitFor();
+  assert.doesNotMatch(await page.locator('main').innerText(), /same cluster/);
+  assert.match(await page.locator('.update-clusters').innerText(), /North.*Is the export complete\?/s);
+  await button(page, 'Update 3 clusters').click();
+  await page.getByRole('heading', { name: '1 of 4 clusters is not safe' }).waitFor();
+  assert.deepEqual((await page.locator('.fleet-name').allInnerTexts()).sort(), ['Coast', 'East', 'North', 'South']);
+  await page.locator('.toasts').getByRole('button', { name: 'Undo' }).click();
+  await page.getByRole('heading', { name: '2 of 3 clusters are not safe' }).waitFor();
+  await page.waitForFunction(() => !Object.values(localStorage).some((text) => text.includes('may.csv')));
+  await page.reload();
+  await page.getByRole('heading', { name: '2 of 3 clusters are not safe' }).waitFor();
+  await page.locator('.fleet-name', { hasText: 'Coast' }).click();
+  await openView(page, 'plan');
+  assert.equal(await page.locator('input[id$="---memoryMib"]').first().inputValue(), '384 GiB');
   assert.deepEqual(problems, []);
 });

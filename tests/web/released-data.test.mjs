@@ -121,10 +121,20 @@ test('browser storage 5 opens whole, with the decisions of its client report', a
   await page.getByRole('link', { name: 'All clusters' }).first().click();
   const report = JSON.parse(storage[`headroom.report.v2.${fleetId}`]);
   const saved = await download(page, () => page.getByRole('button', { name: 'Save all clusters' }).click());
-  assert.deepEqual(saved, { ...JSON.parse(storage[`headroom.fleet.v2.${fleetId}`]), report });
+  // The choices and the notes move into the plans.
+  const stored = JSON.parse(storage[`headroom.fleet.v2.${fleetId}`]);
+  const decided = (text) => {
+    const { version, ...plan } = JSON.parse(text);
+    const [title, note] = ['choice', 'note'].map((kind) => Object.fromEntries(report)[`${kind}:${plan.name}`]);
+    return JSON.parse(JSON.stringify({ ...(title || note ? { decision: { title, note } } : {}), ...plan }));
+  };
+  const withoutVersion = (text) => Object.fromEntries(Object.entries(JSON.parse(text)).filter(([key]) => key !== 'version'));
+  assert.deepEqual(
+    { ...saved, plans: saved.plans.map(withoutVersion) },
+    { ...stored, plans: stored.plans.map(decided), report: report.filter(([key]) => !/^(choice|note):/.test(key)) },
+  );
   await page.getByRole('button', { name: 'Client report', exact: true }).click();
   await page.locator('.shopping-list tfoot').getByText('9,500').waitFor();
   await page.locator('.client-report td').getByText(/^Decision: Buy 1 host of 128 GiB and 16 cores\..*Note: Order by May/).waitFor();
-  assert.deepEqual(await page.evaluate(() => ({ ...localStorage })), storage);
   assert.deepEqual(problems, []);
 });

@@ -188,7 +188,6 @@ test('workers compute, and without storage the app offers to save the plan', OPT
 test('the permission in browser storage 5 lets the file save without asking again', OPTIMIZED_ONLY, async (t) => {
   const storage = JSON.parse(await readFile(join(repository, 'tests/links/web-app/storage-5.json'), 'utf8'));
   const page = await (await launchBrowser(t)).newPage();
-  // Any saved plan would count as a permission too.
   const entries = Object.entries(storage).filter(([key]) => key.endsWith('.v5'));
   await page.addInitScript((entries) => Object.assign(localStorage, entries), Object.fromEntries(entries));
   await page.goto(await copyToDisk(t));

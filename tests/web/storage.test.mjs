@@ -266,7 +266,7 @@ test('saved work', async (t) => {
 
   await t.test('an address opens its own plan, and offers the newer one without overwriting it', async () => {
     const hasHosts = (tab, count) => tab.locator('header.top').getByText(`· ${count} hosts ·`).waitFor();
-    const offer = (tab) => button(tab, 'Open the newer plan');
+    const offer = (tab) => button(tab, 'Open the saved plan');
     const setHosts = async (tab, count) => {
       const before = await hashOf(tab);
       await field(tab, 'Host size 1: Count').fill(count);

@@ -120,6 +120,11 @@ impl<S: KeyValueStore + Clone> Library<S> {
         &mut self.sessions[index]
     }
 
+    /// Whether any plan or fleet is saved.
+    pub fn has_items(&self) -> bool {
+        [PLAN_PREFIX, FLEET_PREFIX].iter().any(|prefix| !self.ids(prefix).is_empty())
+    }
+
     /// Whether the plan or its fleet is saved.
     pub fn has_plan(&self, id: &Id) -> bool {
         self.ids(PLAN_PREFIX).contains(id) || self.fleet_of(id).is_some()
@@ -280,11 +285,13 @@ impl<S: KeyValueStore + Clone> Library<S> {
         let _ = store.save_version(document, versions::VersionReason::Changed, now);
     }
 
+    /// Reads a plan as it is stored now, and starts its edit session there.
+    pub fn current_plan(&mut self, id: &Id) -> Option<Plan> {
+        headroom_document::document::decode(&self.open_plan(id)?).ok()
+    }
+
     /// Stages a plan under another name. `plan` is its present state.
     pub fn rename(&mut self, id: &Id, plan: &Plan, renamed: &Plan, now: u64) {
-        if self.sessions.iter().all(|session| session.id != *id) {
-            self.open_plan(id);
-        }
         self.stage_plan(id, Some(plan), renamed, encode_compact(renamed), now);
     }
 

@@ -146,6 +146,9 @@ pub const MORE_HEADROOM: &str = "add/more";
 /// The route of the fleet's printable report.
 pub const CLIENT_REPORT: &str = "clusters/report";
 
+/// The same report for the open plan, if that is in no fleet.
+pub const CLUSTER_DECISION: &str = "short/decision";
+
 /// Every view, in the order of the navigation.
 pub static ROUTES: &[Route] = {
     use Section::{

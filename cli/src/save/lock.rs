@@ -24,7 +24,9 @@ impl DirectoryLock {
         let path = directory.join(".headroom.lock");
         loop {
             let file = File::options().read(true).append(true).create(true).open(&path)?;
-            file.lock()?;
+            // Some file systems have no locks, such as NFS without its lock service. The check for a
+            // changed file still protects a save there.
+            let _ = file.lock();
             let file = Handle::from_file(file)?;
             // The previous owner removes the file before it releases the lock.
             if Handle::from_path(&path).is_ok_and(|current| current == file) {

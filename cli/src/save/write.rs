@@ -26,6 +26,11 @@ impl Staged {
 
     /// Replaces the old content.
     pub fn commit(self) -> Result<(), Message> {
+        #[cfg(windows)]
+        if self.target.exists() {
+            let result = replace_content(&self.target, self.temporary.into_temp_path());
+            return result.map_err(|error| write_error(&self.target, &error));
+        }
         let result = self.temporary.persist(&self.target);
         result.map(drop).map_err(|failure| write_error(&self.target, &failure.error))
     }
@@ -171,6 +176,18 @@ fn copy_acl(old: &Path, new: &File) -> io::Result<()> {
     match result {
         Err(Errno::NODATA | Errno::NOTSUP) => Ok(()),
         result => Ok(result?),
+    }
+}
+
+/// Replaces a file, and keeps its access control list. A rename would give it that of its directory.
+#[cfg(windows)]
+fn replace_content(old: &Path, new: tempfile::TempPath) -> io::Result<()> {
+    let flags = winsafe::co::REPLACEFILE::default();
+    match winsafe::ReplaceFile(&old.to_string_lossy(), &new.to_string_lossy(), None, flags) {
+        Ok(()) => Ok(()),
+        Err(error) if old.exists() => Err(io::Error::from_raw_os_error(error.raw().cast_signed())),
+        // It can fail after it has removed the old file.
+        Err(_) => Ok(new.persist(old)?),
     }
 }
 

@@ -22,7 +22,7 @@ fn words(line: &str) -> String {
 #[test]
 fn each_choice_has_the_status_and_the_headroom_of_its_exported_plan() {
     let screen = run_assess(&SHORT, "").stdout;
-    for (number, status, vms) in [("1", "safe", 10), ("2", "safe", 8), ("3", "safe", 1)] {
+    for (number, status, vms) in [("1", "safe", 10), ("2", "safe", 7), ("3", "safe", 8)] {
         let row = screen.lines().find(|line| line.starts_with(&format!("{number}. "))).unwrap();
         assert!(
             words(row).ends_with(&format!("Safe {vms}, limited by the HA scheduler")),
@@ -49,7 +49,7 @@ fn the_screen_is_the_same_whether_or_not_the_verdict_is_printed_first() {
 fn the_markdown_report_has_the_choices() {
     let report = run_assess(&[&SHORT[..], &["--format", "markdown"]].concat(), "").stdout;
     assert!(
-        report.contains("3. Add 64 GiB to each host and set the HA scheduler to static."),
+        report.contains("3. Add 96 GiB to each host and set the HA scheduler to static."),
         "{report}"
     );
     assert!(!report.contains("Next step"), "{report}");

@@ -78,7 +78,7 @@ fn a_typed_cluster_gets_no_counts_for_its_hosts() {
                    --vms 6,16GiB,4 --vms 1,48GiB,8 --set storage.kind=ceph";
     let [brief, advice] =
         ["", "--advice"].map(|option| ask(&format!("assess {cluster} {option}"), ""));
-    assert!(brief.contains("9 VMs, or 13 if you plan"), "{brief}");
+    assert!(brief.contains("8 VMs, or 13 if you plan"), "{brief}");
     assert!(!brief.contains("13 on host") && !advice.contains("13 on host"), "{advice}");
 }
 
@@ -87,7 +87,10 @@ fn a_roomy_proxmox_cluster_is_counted_to_the_end() {
     let cluster = "--hosts 18,768GiB,96 --vms 420,4GiB,1 --vms 120,16GiB,2 --vms 40,96GiB,8";
     let options = "--platform proxmox-ve --set policy.scheduler=proxmox-static";
     let text = ask(&format!("assess {cluster} {options}"), "");
-    assert!(text.contains("1,048") && !text.to_lowercase().contains("at least 1,048"), "{text}");
+    assert!(
+        text.contains("add 987 VMs") && !text.to_lowercase().contains("at least 987"),
+        "{text}"
+    );
 }
 
 #[test]

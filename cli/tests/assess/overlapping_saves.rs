@@ -134,3 +134,43 @@ fn hosts_that_are_added_again_are_numbered() {
     let names = Vec::from_iter((3..8).filter_map(|host| plan.host_name(host)));
     assert_eq!(names, ["new-host", "new-host2", "new-host3", "new-host4", "new-host5"]);
 }
+
+#[cfg(target_os = "linux")]
+#[test]
+fn a_save_succeeds_on_a_file_system_without_locks() {
+    let tools = TempDir::new().unwrap();
+    let source = "#include <errno.h>\nint flock(int file, int how) { errno = ENOLCK; return -1; }";
+    fs::write(tools.path().join("no-locks.c"), source).unwrap();
+    // Rust links with the same compiler.
+    let mut compiler = std::process::Command::new("cc");
+    compiler.args(["-shared", "-fPIC", "no-locks.c", "-o", "no-locks.so"]).current_dir(&tools);
+    assert!(compiler.status().unwrap().success());
+
+    let directory = saved(&["a"], 3);
+    let arguments = ["assess", "saved.json", "--tolerate", "2", "--save", "saved.json"];
+    let mut command = cli_command(&arguments);
+    command.current_dir(&directory).env("LD_PRELOAD", tools.path().join("no-locks.so"));
+    assert!(has_saved(&command.output().unwrap()));
+    assert_eq!(document::decode(&read(&directory)).unwrap().policy.tolerate, Some(2));
+}
+
+#[test]
+fn an_update_keeps_the_decision_the_prices_and_the_name_that_the_user_gave() {
+    let directory = saved(&["a"], 3);
+    let imported = document::decode(&read(&directory)).unwrap();
+    let mut own = headroom_model::model::Plan { name: "Harbor".to_owned(), ..imported.clone() };
+    headroom_model::edit::record_entries(&imported, &mut own);
+    (own.decision.choice, own.decision.note) = ("nothing".to_owned(), "In May".to_owned());
+    own.report.push(("price:Host with 64 GiB and 8 cores".to_owned(), "=9,000".to_owned()));
+    fs::write(directory.path().join("saved.json"), document::encode(&own)).unwrap();
+
+    let mut child = start(directory.path(), "assess saved.json - --save saved.json");
+    child.stdin.take().unwrap().write_all(inventory(&["a"], 4).as_bytes()).unwrap();
+    assert!(has_saved(&child.wait_with_output().unwrap()));
+    let updated = document::decode(&read(&directory)).unwrap();
+    assert_eq!(updated.vm_count(), 4);
+    assert_eq!(
+        (updated.name, updated.decision, updated.report),
+        (own.name, own.decision, own.report)
+    );
+}

@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::sorting::inserted;
-use headroom_model::model::Plan;
+use headroom_model::model::{Decision, Plan};
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
@@ -144,6 +144,20 @@ impl Collection {
         self.clusters.extend(other.clusters);
         self.remarks.extend(other.remarks);
     }
+}
+
+/// The cluster that an input of a report is a choice or a note for. Release 0.9.0 kept them there.
+pub fn decided_cluster(input: &str) -> Option<&str> {
+    input.strip_prefix("choice:").or(input.strip_prefix("note:"))
+}
+
+/// Takes those inputs for one cluster out of a report.
+pub fn take_decision(report: &mut Vec<(String, String)>, cluster: &str) -> Option<Decision> {
+    let mut decision = Decision::default();
+    for (name, text) in report.extract_if(.., |(name, _)| decided_cluster(name) == Some(cluster)) {
+        *if name.starts_with("note:") { &mut decision.note } else { &mut decision.title } = text;
+    }
+    (!decision.is_empty()).then_some(decision)
 }
 
 /// Updates the clusters that the sizings of a client report refer to. `new_position` maps positions,
@@ -325,7 +339,11 @@ impl FleetFile {
         if let Some((cluster, plan)) =
             self.clusters.get_mut(index).zip(self.plans.get_mut(plan_index))
         {
-            cluster.edited |= *plan != document;
+            let is_only_decided = || match (document::decode(plan), document::decode(&document)) {
+                (Ok(old), Ok(new)) => old.equals_without_decisions(&new),
+                _ => false,
+            };
+            cluster.edited = cluster.edited || *plan != document && !is_only_decided();
             *plan = document;
         }
     }

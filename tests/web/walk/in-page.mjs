@@ -91,6 +91,14 @@ export function install() {
     return matches[Math.floor(choice * matches.length)];
   }
 
+  /** The decisions of a client report as `[cluster, choice]`, and its list as `[cluster, item, quantity]`. */
+  function shopping() {
+    if (!document.querySelector('.shopping-list')) return undefined;
+    const choice = (menu) => [menu.closest('tr').cells[0].textContent, menu.selectedOptions[0].textContent];
+    const cells = (row) => [...row.cells].slice(0, 3).map((cell) => cell.textContent);
+    return { decisions: all('.decisions select').map(choice), items: all('.shopping-list tbody tr').map(cells) };
+  }
+
   globalThis.walk = {
     idle,
 
@@ -107,6 +115,8 @@ export function install() {
         view: /\bis-(\S+)/.exec(document.getElementById('view')?.className)?.[1],
         plans: plans(),
         versions: stored('headroom.version.v2.'),
+        reports: stored('headroom.report.v2.'),
+        shopping: shopping(),
         status: verdict && (verdict.querySelector('.word, .pill')?.textContent.trim() ?? 'No verdict'),
         headline: verdict && headline(verdict),
         hasInvalidInput: all('[aria-invalid=true], .outdated-banner').length > 0 || /Outdated/.test(verdict?.textContent),

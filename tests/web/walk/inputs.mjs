@@ -29,7 +29,7 @@ const csv = (rows) => `${rows.map((row) => row.join(',')).join('\n')}\n`;
 
 /** Files as `[name, text]`: the hosts, the VMs, both, or two clusters. */
 export function inventory(random) {
-  const kind = random.pick(['hosts', 'hosts', 'vms', 'vms', 'both', 'both', 'both', 'fleet']);
+  const kind = random.pick(['hosts', 'hosts', 'vms', 'vms', 'both', 'both', 'both', 'fleet', 'fleet']);
   const tables = kind in HEADERS ? [kind] : Object.keys(HEADERS);
   if (kind !== 'fleet') {
     const rows = cluster(random, random.pick(['hv', 'hv', 'node', 'lab']));

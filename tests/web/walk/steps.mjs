@@ -4,6 +4,8 @@
 // - `changes`: the IDs of the saved plans that it may change. Without it, the step only looks.
 // - `deletes`: the IDs of those that it may delete.
 // - `isEdit`: it is one undo step in the open plan.
+// - `replaces`: the kinds of entries that it may replace in those plans, if not only `cell`.
+// - `enters`: the kind and the text of each value that it has entered.
 // - `check`: a function that asserts more about the state afterward.
 import assert from 'node:assert/strict';
 import { inventory } from './inputs.mjs';
@@ -12,6 +14,12 @@ const parsed = (state) => (state.id in state.plans ? JSON.parse(state.plans[stat
 /** An edit of the example saves it, so a step may add the plan that is open after it. */
 const own = (before) => (after) => [before.id ?? after.id, ...(after.id in before.plans ? [] : [after.id])];
 const edit = (before, check) => ({ changes: own(before), isEdit: true, check });
+
+/** A stored plan without what records a rename, and optionally with another name. */
+function renamed(text, name) {
+  const { importedName, version, ...plan } = JSON.parse(text);
+  return { ...plan, name: name ?? plan.name };
+}
 
 async function openView(app, section, tab) {
   await app.click('.side nav a', `^${section}`);
@@ -105,14 +113,14 @@ async function editCells(app, isPaste) {
   if (isPaste) await app.paste(id, values.join('\n'));
   else await app.type(id, String(values[0]));
   const rows = shown.slice(shown.indexOf(Number(id.split('-')[1]))).slice(0, values.length);
-  return edit(before, (after) => checkCells(before, after, table, field, rows, values));
+  const enters = field === 'name' ? values.map((name) => ['cell', name]) : [];
+  return { ...edit(before, (after) => checkCells(before, after, table, field, rows, values)), enters };
 }
 
 async function sort(app) {
-  const [before, table] = await openTable(app);
+  await openTable(app);
   await app.click('.row-heads button');
-  const rows = (state) => parsed(state)?.[table]?.map((row) => JSON.stringify(row)).sort();
-  return edit(before, (after) => parsed(before) && assert.deepEqual(rows(after), rows(before)));
+  return {};
 }
 
 async function addOrRemoveRow(app) {
@@ -195,18 +203,109 @@ async function restoreVersion(app) {
   const before = await app.look();
   const key = `${before.id}.${/saved=([^&]+)/.exec(app.page.url())?.[1]}`;
   if (!(await app.click('main button', '^Restore this version'))) return {};
-  const version = { ...JSON.parse(before.versions[key]), name: parsed(before).name };
-  return edit(before, (after) => assert.deepEqual(parsed(after), version, 'The plan is not its version.'));
+  const version = renamed(before.versions[key], parsed(before).name);
+  return edit(before, (after) => assert.deepEqual(renamed(after.plans[after.id]), version, 'The plan is not its version.'));
+}
+
+/** Renames a plan in the open list. */
+async function renameListed(app) {
+  if (!(await app.click('dialog button', '^Rename:'))) return {};
+  const input = await app.call('focus', 'dialog input', 0);
+  const [id, name] = [input.replace('rename-', ''), app.random.pick(['My cluster', 'Berlin', app.newName()])];
+  assert.ok(id in app.state.plans, 'The list has a deleted plan.');
+  await app.type(input, `${name}\n`);
+  const expected = renamed(app.state.plans[id], name);
+  return {
+    changes: () => [id],
+    replaces: ['name'],
+    enters: name.endsWith('x') ? [['name', name]] : [],
+    check: (after) => assert.deepEqual(renamed(after.plans[id]), expected, 'The rename has changed more than the name.'),
+  };
 }
 
 async function rename(app) {
   await openList(app);
-  if (!(await app.click('dialog button', '^Rename:'))) return {};
-  const input = await app.call('focus', 'dialog input', 0);
-  const [id, name] = [input.replace('rename-', ''), app.random.pick(['My cluster', 'Berlin', app.newName()])];
-  await app.type(input, `${name}\n`);
-  const expected = { ...JSON.parse(app.state.plans[id]), name };
-  return { changes: () => [id], check: (after) => assert.deepEqual(JSON.parse(after.plans[id]), expected) };
+  return renameListed(app);
+}
+
+/** The other tab edits or deletes a plan while this one shows the list. */
+async function workInTwoTabs(app) {
+  const id = app.random.pick(Object.keys(app.state.plans).sort());
+  if (!id) return undefined;
+  await openList(app);
+  await app.check(await app.inOtherTab(async () => {
+    app.log(`open ${id}`);
+    await app.page.evaluate((id) => { location.hash = `id=${id}&/plan/vms`; }, id);
+    await app.call('idle');
+    if (app.random.chance(0.15)) {
+      await openList(app);
+      await app.click('.saved-list > li:first-child > .saved-row button', '^Delete:');
+      await app.click('.confirmation button', 'permanently');
+      return { deletes: [id] };
+    }
+    const [input, name] = [await app.call('focus', '.groups .cell input[id$="---name"]', app.random.next()), app.newName()];
+    if (input) await app.type(input, name);
+    return { changes: () => [id], enters: [['cell', name]] };
+  }));
+  return renameListed(app);
+}
+
+/** Opens a client report, and enters a choice, a note or a price. */
+async function decide(app) {
+  if (app.random.chance(0.6) && (await app.click('.side nav a', '^All clusters'))) {
+    await app.click('main button', 'Client report$');
+  } else {
+    await app.click('.top a', '^Report$');
+    await app.click('main button', '^Add a decision');
+  }
+  const before = await app.look();
+  if (!before.shopping) return {};
+  const facts = (text) => {
+    const { decision, report, version, ...plan } = JSON.parse(text);
+    return plan;
+  };
+  const field = app.random.pick(['choice', 'choice', 'note', 'price']);
+  const text = field === 'price' ? `${app.newName().slice(1, -1)}.37` : app.newName();
+  const input = field !== 'choice' && (await app.call('focus', field === 'note' ? '.decisions input' : '.shopping-list input', app.random.next()));
+  if (input) await app.type(input, text);
+  else await app.select('.decisions select');
+  return {
+    changes: (after) => Object.keys(after.plans),
+    replaces: input ? [field] : [],
+    enters: input ? [[field, text]] : [],
+    check: (after) => Object.keys(before.plans).forEach((id) => assert.deepEqual(facts(after.plans[id]), facts(before.plans[id]), 'A decision has changed a cluster.')),
+  };
+}
+
+/** Enters a note, edits the cluster, and expects the note in its report. */
+async function editAfterDeciding(app) {
+  const openReport = async () => {
+    await app.click('.top a', '^Report$');
+    await app.click('main button', '^Add a decision');
+  };
+  const { id } = app.state;
+  if (!id || id.includes('-') || !(await app.call('center', '.top .actions a', 0))) return undefined;
+  await openReport();
+  const [input, note] = [await app.call('focus', '.decisions input', 0), app.newName()];
+  if (!input) return {};
+  await app.type(input, note);
+  await app.check({ changes: (after) => Object.keys(after.plans), replaces: ['note'], enters: [['note', note]] });
+  await app.page.evaluate((id) => { location.hash = `id=${id}&/plan`; }, id);
+  await app.look();
+  await app.check(await editCells(app, false));
+  await openReport();
+  const notes = await app.page.locator('.decisions input').evaluateAll((inputs) => inputs.map((field) => field.value));
+  assert.ok(notes.length === 0 || notes.includes(note), 'The edit has lost the decision.');
+  return {};
+}
+
+/** Adds a replacement option for the fleet, which may merge its clusters. */
+async function sizeFleet(app) {
+  if (!(await app.click('.side nav a', '^All clusters'))) return undefined;
+  if (!(await app.click('main button', '^Size a replacement'))) return {};
+  const id = await app.call('focus', '.sizing-size input[id*=memory]', 0);
+  if (id) await app.type(id, app.random.pick(['256', '512']));
+  return { changes: own(app.state), replaces: [] };
 }
 
 async function deletePlan(app) {
@@ -255,7 +354,7 @@ async function openSaved(app) {
 
 async function openLink(app) {
   if (app.state.link) {
-    await app.click('.notice.shared button', '^(Save a copy|Back to my plan|Show the example|Open the newer)');
+    await app.click('.notice.shared button', '^(Save a copy|Back to my plan|Show the example|Open the saved)');
     return { changes: (after) => (after.id in app.state.plans ? [] : [after.id]) };
   }
   const link = app.linkTo(app.random.pick(Object.values(app.state.plans).sort()));
@@ -269,7 +368,9 @@ async function openLink(app) {
 async function clickAnything(app) {
   const before = app.state;
   const name = await app.click('main :is(button, summary, a[href^="#"]), .toasts button', '^(?!.*([Ii]mport|[Cc]hoose|Compare with|Update|Print|Copy))');
-  return name && { changes: own(before) };
+  // The notice of a fleet's update undoes all of it.
+  const all = name === 'Undo' && before.view === 'clusters' && Object.keys(before.plans);
+  return name && (all ? { changes: () => all, deletes: all } : { changes: own(before) });
 }
 
 const looking = (selector, pattern) => async (app) => (await app.click(selector, pattern)) && {};
@@ -294,6 +395,10 @@ export const STEPS = [
   ['save a version', 3, saveVersion],
   ['restore a version', 3, restoreVersion],
   ['rename', 2, rename],
+  ['two tabs', 4, workInTwoTabs],
+  ['decide', 7, decide],
+  ['edit after deciding', 2, editAfterDeciding],
+  ['size the fleet', 2, sizeFleet],
   ['delete', 3, deletePlan],
   ['backup', 2, backUp],
   ['open a plan', 3, openSaved],

@@ -1,6 +1,7 @@
 // Takes random steps in the app, and checks after each one what must always hold.
 import assert from 'node:assert/strict';
 import { headroom } from '../cli.mjs';
+import { Entries, checkShopping } from './entries.mjs';
 import { install } from './in-page.mjs';
 import { seeded } from './inputs.mjs';
 import { STEPS } from './steps.mjs';
@@ -28,13 +29,41 @@ class App {
   /** What the user has done, for the report of a failure. */
   actions = [];
   errors = [];
+  entries = new Entries();
   #names = 0;
+  #other;
 
   constructor(page, seed) {
     [this.page, this.random] = [page, seeded(seed)];
+    this.#watch(page);
+  }
+
+  #watch(page) {
     page.on('pageerror', (error) => this.errors.push(error.message));
     page.on('console', (message) => message.type() === 'error' && this.errors.push(message.text()));
     page.on('dialog', (dialog) => dialog.accept());
+  }
+
+  /** Runs `work` in a second tab, which stays open. It gets this object, with that tab as its page. */
+  async inOtherTab(work) {
+    const own = this.page;
+    if (!this.#other) {
+      this.#other = await own.context().newPage();
+      this.#watch(this.#other);
+      await this.#other.addInitScript(install);
+      await this.#other.goto(own.url().split('#')[0]);
+    }
+    this.page = this.#other;
+    this.log('in the other tab:');
+    try {
+      await this.call('idle');
+      const result = await work(this);
+      await this.call('closeDialogs');
+      return result;
+    } finally {
+      this.page = own;
+      this.log('back in the first tab:');
+    }
   }
 
   log(action) {
@@ -85,7 +114,8 @@ class App {
   }
 
   /** Checks the actions since the last state, and returns the new one. */
-  async check({ changes, deletes = [], check }) {
+  async check({ changes, deletes = [], check, replaces = ['cell'], enters = [] }) {
+    await this.#other?.evaluate(() => globalThis.walk.idle());
     const [before, after] = [this.state, await this.call('state')];
     assert.deepEqual(this.errors, [], 'The page has an error.');
     assert.ok(after.isResponding, 'The app does not respond.');
@@ -97,6 +127,9 @@ class App {
     if (after.id && after.view) assert.ok(after.id in after.plans, 'The open plan is not saved.');
     check?.(after);
     checkVerdict(after);
+    this.entries.check(after, allowed, replaces);
+    for (const [field, text] of enters) this.entries.add(after, field, text);
+    if (after.shopping) checkShopping(after.shopping);
     this.state = after;
     return after;
   }
@@ -160,6 +193,6 @@ export async function walk(context, url, { seed, steps, only }) {
   } catch (cause) {
     throw new Error(`Seed ${seed} failed in step ${count + 1}, after these actions:\n${app.actions.join('\n')}\n\n${cause.message}`, { cause });
   } finally {
-    await page.close();
+    await Promise.all(context.pages().filter((open) => open.url().startsWith(url)).map((open) => open.close()));
   }
 }

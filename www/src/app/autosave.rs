@@ -213,6 +213,7 @@ impl Autosaver {
         };
         // Clusters that the update has added are appended first, so that none is stored twice.
         self.save_now();
+        self.saved_clusters.replace((fleet.id.clone(), fleet.entries.len()));
         let request = ToFleetFile(fleet.export_as_imported(), fleet.source_name.to_string());
         let autosaver = self.clone();
         self.pending_fleet_writes.set(self.pending_fleet_writes.get() + 1);
@@ -355,17 +356,15 @@ pub fn use_autosave(model: &Model, dispatch: &Callback<Action>) -> Rc<Autosaver>
     }
     {
         let autosaver = autosaver.clone();
-        use_effect_with(
-            (ByIdentity(model.plan().clone()), document.origin, autosaver.generation.get()),
-            move |_| {
-                // The next edit or merge drops the timer, which cancels it.
-                let timer = Timeout::new(SAVE_DELAY_MS, move || {
-                    autosaver.save_now();
-                    autosaver.link_typed_plan();
-                });
-                move || drop(timer)
-            },
-        );
+        let plans = Vec::from_iter(model.documents().map(|own| ByIdentity(own.plan().clone())));
+        use_effect_with((plans, document.origin, autosaver.generation.get()), move |_| {
+            // The next edit or merge drops the timer, which cancels it.
+            let timer = Timeout::new(SAVE_DELAY_MS, move || {
+                autosaver.save_now();
+                autosaver.link_typed_plan();
+            });
+            move || drop(timer)
+        });
     }
     {
         let autosaver = autosaver.clone();

@@ -21,13 +21,14 @@ const MAX_SEARCHES: usize = 2;
 /// Fills in the fleet table while it is shown.
 #[hook]
 pub fn use_fleet_assessment(model: &Model, dispatch: &Callback<Action>) {
-    let clusters = model.clusters.as_ref();
-    let clusters = clusters.filter(|_| model.route().key == "clusters");
+    let is_report = model.view_state.view == CLIENT_REPORT || model.reports_open_plan();
+    let clusters =
+        model.reported_clusters().filter(|_| is_report || model.route().key == "clusters");
     let unrated = clusters.map(FleetState::unrated_plans).unwrap_or_default();
     let rated = clusters.filter(|_| unrated.is_empty());
     let mut unadvised = rated.map(FleetState::plans_awaiting_advice).unwrap_or_default();
     unadvised.truncate(MAX_SEARCHES);
-    let reported = rated.filter(|_| model.view_state.view == CLIENT_REPORT);
+    let reported = rated.filter(|_| is_report);
     let mut undescribed = reported.map(FleetState::undescribed_plans).unwrap_or_default();
     undescribed.truncate(MAX_SEARCHES);
     use_requests(DescribeCluster, undescribed, dispatch, |plan, answers| match answers.flatten() {

@@ -30,6 +30,7 @@ use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use crate::browser::listen::{self, WindowEvent};
+use crate::browser::storage::{request_persistence, with_library};
 use crate::browser::{address, dom, worker};
 use crate::kit::chart::patterns;
 use crate::kit::stream::StreamedAnswers;
@@ -62,6 +63,9 @@ fn mount(mut start: StartupInputs) {
             caret.and_then(dom::Caret::restore);
         });
         worker::prestart();
+        if with_library(|library| library.has_items()) {
+            request_persistence();
+        }
     }
 }
 
@@ -94,9 +98,13 @@ pub fn App(props: &AppProps) -> Html {
     // This follows the location, so that a proposal goes into the history entry of its own plan.
     proposal::use_proposal(&model, &autosaver, &dispatch);
     // The prerendered screen stays where the user has scrolled it.
-    let keeps_scroll = use_mut_ref(|| model.route().is_first_screen());
+    let (is_first, keeps_scroll) = (use_mut_ref(|| true), model.route().is_first_screen());
     use_effect_with(model.route().screen(), move |_| {
-        if !keeps_scroll.replace(false) {
+        let is_first = is_first.replace(false);
+        if !is_first {
+            dom::recover_focus();
+        }
+        if !(is_first && keeps_scroll) {
             dom::reset_scroll();
         }
     });
@@ -114,6 +122,7 @@ pub fn App(props: &AppProps) -> Html {
             let listeners = listen::window_events(move |event| match event {
                 WindowEvent::VisibilityChanged => autosaver.save_before_leaving(model.clone()),
                 WindowEvent::HashChanged => {
+                    crate::kit::dialog::close();
                     open_dialog.set(None);
                     opening::follow_address(&autosaver.model(), &dispatch);
                 }

@@ -99,7 +99,7 @@ fn on_offer(page: Page<'_>, offer: NoticeButton, index: usize) -> Callback<Mouse
         NoticeButton::NewVersion => Callback::from(|_| activate_new_version()),
         NoticeButton::Undo => Callback::from(move |_| {
             dispatch.emit(Action::DismissNotice(index));
-            dispatch.emit(Action::Undo);
+            dispatch.emit(Action::UndoNotice);
         }),
         NoticeButton::StartOver => Callback::from(move |_| {
             dispatch.emit(Action::DismissNotice(index));
@@ -151,17 +151,17 @@ pub fn address_warning(page: Page<'_>) -> Html {
     }
 }
 
-/// The banner of the user's own earlier address, whose plan has changed since.
-fn earlier_version_banner(page: Page<'_>) -> Html {
+/// The banner of the user's own address, whose plan differs from the saved one. Either may be the newer.
+fn other_version_banner(page: Page<'_>) -> Html {
     let (place, view_state) = (page.model.place(), page.model.view_state.clone());
     let newer = Address { place, view_state, ..Address::default() }.fragment();
     html! {
-        <section class="notice shared" aria-label="Earlier version">
+        <section class="notice shared" aria-label="Another version">
             { Icon::Link.html() }
             <p class="notice-text">
-                { "This is an earlier version of your plan. Until you save a copy, your edits are kept only in this page's address." }
+                { "This version of your plan differs from the one in this browser. Until you save a copy, your edits are kept only in this page's address." }
             </p>
-            <button type="button" onclick={move |_| address::navigate(&newer)}>{ "Open the newer plan" }</button>
+            <button type="button" onclick={move |_| address::navigate(&newer)}>{ "Open the saved plan" }</button>
             <button type="button" onclick={sends(page.dispatch, keep_copy())}>{ "Save a copy" }</button>
         </section>
     }
@@ -170,7 +170,7 @@ fn earlier_version_banner(page: Page<'_>) -> Html {
 /// The banner of a plan that was opened from a link.
 fn shared_banner(page: Page<'_>) -> Html {
     if page.model.document().newer.is_some() {
-        return earlier_version_banner(page);
+        return other_version_banner(page);
     }
     let own_plan = page.model.own_plan();
     // The example does not count as a plan of the user.

@@ -67,7 +67,6 @@ pub fn bar(page: Page<'_>) -> Html {
                     <span class="desktop-only">{ ", how long migrations take, and where VMs should run" }</span>{ "." }
                 </p>
                 <div class="actions desktop-only">
-                    if model.can_redo() && !model.has_cluster() { { redo } }
                     <button type="button" id="share-example" disabled={!is_example(&model.view_state.params)} onclick={share_example(page)}>
                         { Icon::Share.html() }<span>{ "Share" }</span>
                     </button>

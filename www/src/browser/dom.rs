@@ -38,6 +38,14 @@ pub fn reset_scroll() {
     }
 }
 
+/// Gives the focus to the view, if the element that had it is gone.
+pub fn recover_focus() {
+    let active = document().and_then(|document| document.active_element());
+    if active.is_none_or(|element| element.tag_name() == "BODY") {
+        focus("answers");
+    }
+}
+
 /// Sets the window title from the plan's name.
 pub fn set_title(plan_name: &str) {
     if let Some(document) = document() {

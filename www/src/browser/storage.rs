@@ -2,7 +2,7 @@
 //!
 //! [`crate::library`] defines how plans and fleets are stored.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 
 use js_sys::{Date, Math};
 use wasm_bindgen::JsValue;
@@ -17,8 +17,6 @@ use crate::versions::{KeyValueStore, SaveError, extract_plan_name};
 const COLUMNS_KEY: &str = "headroom.columns.v1";
 /// The key of the import warnings of recent plans, in the format of [`crate::state::import_warnings`].
 const WARNINGS_KEY: &str = "headroom.import-remarks.v1";
-/// The key that is set once persistent storage has been requested.
-const PERSIST_REQUESTED_KEY: &str = "headroom.asked-to-persist.v1";
 
 /// The key of the chosen color theme.
 pub const THEME_KEY: &str = "headroom.theme";
@@ -32,7 +30,7 @@ const HOSTED_ADDRESS_KEY: &str = "headroom.hosted-address.v3";
 /// The key that is set once the user lets the single file save plans.
 const ALLOWED_KEY: &str = "headroom.local-file-may-save.v5";
 /// The keys whose values reveal nothing about a cluster.
-const PUBLIC_KEYS: [&str; 4] = [ALLOWED_KEY, PERSIST_REQUESTED_KEY, HIDE_NAMES_KEY, THEME_KEY];
+const PUBLIC_KEYS: [&str; 3] = [ALLOWED_KEY, HIDE_NAMES_KEY, THEME_KEY];
 
 /// One of the browser's two stores.
 #[derive(Clone, Copy)]
@@ -122,6 +120,8 @@ thread_local! {
     static LIBRARY: RefCell<Library<StorageArea>> = RefCell::new(open_library());
     /// The hosted address, which lasts for this visit even without storage.
     static HOSTED_ADDRESS: RefCell<Option<String>> = const { RefCell::new(None) };
+    /// Whether the browser keeps its storage. `None` until this visit has asked it to.
+    static IS_PERSISTENT: Cell<Option<bool>> = const { Cell::new(None) };
 }
 
 fn open_library() -> Library<StorageArea> {
@@ -168,32 +168,32 @@ pub fn keep_copy() -> Action {
     Action::derive(|model| vec![Action::KeepCopy(unused_name(&model.plan().name))])
 }
 
-/// Requests persistent storage, which browsers do not evict when the disk is full.
+/// Asks the browser not to evict its storage, once in each visit that has saved work.
 ///
-/// Some browsers prompt the user, so this is done only once, after the first save.
-fn request_persistence() {
-    let Some(window) = web_sys::window() else {
+/// Safari and Chromium decide by how often the user comes, so a later visit may succeed.
+pub fn request_persistence() {
+    let Some(window) = web_sys::window().filter(|_| IS_PERSISTENT.get().is_none()) else {
         return;
     };
-    if read(PERSIST_REQUESTED_KEY).is_none() && write(PERSIST_REQUESTED_KEY, Some("yes")) {
-        // The API requires a secure context.
-        if let Ok(promise) = window.navigator().storage().persist() {
-            spawn_local(async move {
-                // The app behaves the same whether or not the request is granted.
-                let _ = JsFuture::from(promise).await;
-            });
-        }
+    IS_PERSISTENT.set(Some(false));
+    // The API requires a secure context.
+    if let Ok(promise) = window.navigator().storage().persist() {
+        spawn_local(async move {
+            IS_PERSISTENT.set(Some(JsFuture::from(promise).await == Ok(JsValue::TRUE)));
+        });
     }
 }
 
-/// Deletes everything except the theme and the persistence flag. Returns whether all plans are
-/// gone.
+/// Whether the browser has denied that request, or not answered yet.
+pub fn may_be_evicted() -> bool {
+    IS_PERSISTENT.get() == Some(false)
+}
+
+/// Deletes everything except the theme. Returns whether all plans are gone.
 pub fn discard_all() -> bool {
     for area in [StorageArea::Local, StorageArea::Session] {
         for key in area.keys() {
-            if key.starts_with("headroom.")
-                && ![PERSIST_REQUESTED_KEY, THEME_KEY].contains(&key.as_str())
-            {
+            if key.starts_with("headroom.") && key != THEME_KEY {
                 area.write(&key, None);
             }
         }
@@ -262,12 +262,9 @@ pub fn is_available() -> bool {
 }
 
 /// Whether the app runs from disk, where other local pages may share its storage, and must ask
-/// before it saves. It does not ask if an earlier release has saved there.
+/// before it saves.
 pub fn needs_permission() -> bool {
-    let has_saved = |key: &String| {
-        key == ALLOWED_KEY || key.starts_with("headroom.") && !PUBLIC_KEYS.contains(&key.as_str())
-    };
-    is_local_file() && is_available() && !StorageArea::Local.keys().iter().any(has_saved)
+    is_local_file() && is_available() && read(ALLOWED_KEY).is_none()
 }
 
 /// Records that the user lets the single file save plans.

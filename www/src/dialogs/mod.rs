@@ -43,8 +43,9 @@ pub fn dialog(opened: Opened, page: Page<'_>, on_close: Callback<()>) -> Html {
                 id,
                 origin,
                 plan: plan.into(),
+                proposed: page.model.proposal().map(|proposal| proposal.plan.clone().into()),
             });
-            html! { <versions::Versions {open} {dispatch} {on_close} /> }
+            html! { <versions::Versions {open} place={page.model.place()} {dispatch} {on_close} /> }
         }
         Opened::Settings => html! { <settings::Settings {plan} {dispatch} {on_close} /> },
         Opened::Examples => html! { <examples::Examples {plan} {dispatch} {on_close} /> },

@@ -9,6 +9,10 @@ use crate::state::place::Place;
 use crate::state::{Action, Notice, NoticeButton};
 use crate::versions::{MAX_PROTECTED, SaveError};
 
+/// Why the single file asks before it saves.
+pub const RISK: &str =
+    "Other pages that you open from disk may be able to read what this browser saves.";
+
 /// The message for a failed save.
 pub fn save_failure_notice(cause: SaveError) -> Notice {
     if storage::needs_permission() {
@@ -25,8 +29,6 @@ pub fn save_failure_notice(cause: SaveError) -> Notice {
 
 /// Asks whether the single file may save in this browser.
 pub fn permission_notice(title: &str, advice: &str) -> Notice {
-    const RISK: &str =
-        "Other pages that you open from disk may be able to read what this browser saves.";
     Notice {
         details: vec![format!("{RISK} {advice}")],
         button: Some(NoticeButton::AllowStorage),
@@ -68,9 +70,15 @@ fn download_notice(cause: SaveError) -> Notice {
     }
 }
 
-/// Saves plans and fleets as one file, and returns whether that worked.
-pub fn save_backup(name: &str, entries: Vec<LibraryEntry>) -> bool {
-    let backup = with_library(|library| library.backup(entries));
+/// Saves plans and fleets as one file, and returns whether that worked. `proposal` has the ID of a plan
+/// and its proposed change, if the library lacks that.
+pub fn save_backup(
+    name: &str,
+    entries: Vec<LibraryEntry>,
+    proposal: Option<(String, String)>,
+) -> bool {
+    let mut backup = with_library(|library| library.backup(entries));
+    backup.proposals.extend(proposal);
     files::save(name, "application/json", &backup.to_json())
 }
 
@@ -80,7 +88,7 @@ pub fn download_unsaved(dispatch: &Callback<Action>) {
     let unsaved = Vec::from_iter(entries.iter().filter(|entry| entry.is_unsaved));
     let is_saved = match unsaved.as_slice() {
         [only] => files::save(&files::file_name(&only.name), "application/json", &only.text),
-        _ => save_backup("plans.headroom.json", entries),
+        _ => save_backup("plans.headroom.json", entries, None),
     };
     if !is_saved {
         dispatch.emit(Action::Notify(Notice::failure("The browser could not save the file.")));

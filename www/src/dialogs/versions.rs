@@ -13,17 +13,20 @@ use headroom_model::base::words::counted;
 use headroom_model::model::Plan;
 use yew::prelude::*;
 
+use super::unsaved::allow_storage;
 use crate::browser::storage::{self, with_library};
 use crate::kit::dialog::close;
-use crate::kit::{Dialog, sends};
+use crate::kit::{Dialog, sends, use_storage_changes};
 use crate::library::{LibraryEntry, SavedItem, contents, display_name};
 use crate::shared::Shared;
-use crate::state::place::{Id, is_part_of, split_cluster_id};
+use crate::state::place::{Id, Place, is_part_of, split_cluster_id};
 use crate::state::{Action, Origin};
 use crate::versions::MAX_CHANGED;
 pub use backup::restore_backup;
 use confirmation::Confirmation;
 use row::{Role, Row};
+
+const CLOSE_ID: &str = "close-plans";
 
 /// The plan that is open behind the dialog.
 #[derive(Clone, PartialEq)]
@@ -31,6 +34,8 @@ pub struct OpenPlan {
     pub id: Id,
     pub origin: Origin,
     pub plan: Shared<Plan>,
+    /// The plan with its proposed change, if it has one.
+    pub proposed: Option<Shared<Plan>>,
 }
 
 impl OpenPlan {
@@ -52,6 +57,8 @@ impl OpenPlan {
 #[derive(Properties, PartialEq)]
 pub struct VersionsProps {
     pub open: Option<OpenPlan>,
+    /// What the next visit opens.
+    pub place: Place,
     pub dispatch: Callback<Action>,
     pub on_close: Callback<()>,
 }
@@ -62,6 +69,8 @@ struct Saved {
     /// The plans and fleets, starting with the open plan.
     plans: Vec<LibraryEntry>,
     versions: Vec<LibraryEntry>,
+    needs_permission: bool,
+    may_be_evicted: bool,
 }
 
 impl Saved {
@@ -73,7 +82,9 @@ impl Saved {
             let entry = listed.map_or_else(|| open.entry(), |index| plans.remove(index));
             plans.insert(0, entry);
         }
-        Saved { plans, versions }
+        let (needs_permission, may_be_evicted) =
+            (storage::needs_permission(), storage::may_be_evicted());
+        Saved { plans, versions, needs_permission, may_be_evicted }
     }
 
     /// The row under which a version is listed. `None` if its plan is gone.
@@ -89,10 +100,11 @@ pub fn Versions(props: &VersionsProps) -> Html {
     // The result of the last command, and the number of commands.
     let status = use_state(|| ("", 0));
     let is_confirming_all = use_state(|| false);
+    let changes = use_storage_changes();
     {
         // The prerendered page has no access to browser storage.
         let saved = saved.setter();
-        use_effect_with((props.open.clone(), status.1), move |(open, _)| {
+        use_effect_with((props.open.clone(), status.1, changes), move |(open, ..)| {
             saved.set(Saved::read(open.as_ref()));
         });
     }
@@ -101,8 +113,15 @@ pub fn Versions(props: &VersionsProps) -> Html {
         Callback::from(move |text| status.set((text, status.1 + 1)))
     };
     let save_all = {
-        let open = props.open.clone();
-        on_done.reform(move |_: MouseEvent| backup::save_all(open.as_ref()))
+        let (open, on_done) = (props.open.clone(), on_done.clone());
+        move |_: MouseEvent| backup::save_all(open.clone(), on_done.clone())
+    };
+    let allow = {
+        let (place, dispatch) = (props.place.clone(), props.dispatch.clone());
+        on_done.reform(move |_: MouseEvent| {
+            allow_storage(&place, &dispatch);
+            ""
+        })
     };
     let set_confirming_all = {
         let is_confirming = is_confirming_all.setter();
@@ -157,6 +176,11 @@ pub fn Versions(props: &VersionsProps) -> Html {
                 { format!("Plans, fleets and the versions that you save stay here until you delete \
                         them. The latest {MAX_CHANGED} automatic versions are also kept.") }
             </p>
+            if saved.needs_permission {
+                <p class="tight">{ super::unsaved::RISK }{ " " }<button type="button" onclick={allow}>{ "Save in this browser" }</button></p>
+            } else if saved.may_be_evicted {
+                <p class="tight">{ "This browser may delete them by itself, as Safari does after a week without a visit. Save all plans as one file." }</p>
+            }
             <ul class="saved-list">
                 <>{ for saved.plans.iter().map(group) }</>
                 <>{ for orphans.map(|version| html! { <li>{ row(version, Role::Copy) }</li> }) }</>
@@ -164,7 +188,7 @@ pub fn Versions(props: &VersionsProps) -> Html {
             <form method="dialog" class="dialog-buttons">
                 <button type="button" onclick={save_all}>{ "Save all plans as one file" }</button>
                 <button type="button" aria-expanded={is_confirming_all.to_string()} onclick={sends(&set_confirming_all, true)}>{ "Delete all plans…" }</button>
-                <button class="end">{ "Close" }</button>
+                <button id={CLOSE_ID} class="end">{ "Close" }</button>
                 if *is_confirming_all {
                     <Confirmation question="Delete all plans, fleets and versions, including the open plan?" label="Delete all permanently"
                         on_confirm={delete_all} on_cancel={sends(&set_confirming_all, false)} />

@@ -36,6 +36,7 @@ pub mod printing;
 mod request;
 mod retry;
 mod state;
+mod storage_changes;
 pub mod stream;
 pub mod virtual_list;
 
@@ -58,6 +59,7 @@ pub use retry::{Retry, WorkerError};
 pub use state::{
     check_class, check_icon, check_state, check_style, hero, icon, pill, status_pill, status_text,
 };
+pub use storage_changes::use_storage_changes;
 
 /// Returns a callback that ignores its event and sends `message` to `target`.
 pub fn sends<E, T: Clone + 'static>(target: &Callback<T>, message: T) -> Callback<E> {

@@ -1,8 +1,8 @@
 //! The virtualized table of hosts or VMs, with search, sorting and bulk editing.
 //!
 //! Each row is a *group* of one or more identical hosts or VMs. A row's `index` refers to the plan,
-//! and its `position` to the search results. The virtual list uses positions, so the search must be
-//! cleared before a row is revealed by its index.
+//! and its `position` to the sorted search results. The virtual list uses positions, so the search and
+//! the order must be cleared before a row is revealed by its index.
 
 use headroom_model::base::words::{counted, vms};
 use headroom_model::model::Plan;
@@ -18,11 +18,14 @@ use super::row::{BriefRow, GroupRow, summary_headers};
 use crate::browser::dom::{focus_soon, on_arrow_key};
 use crate::browser::grid;
 use crate::kit::virtual_list::use_virtual_list;
-use crate::kit::{Card, Icon, placeholder, roving_tabindex, sends};
+use crate::kit::{Card, Icon, placeholder, roving_tabindex};
 use crate::state::{Action, Edit, Field, Path, TableKind};
 
 /// Tables with more rows have a search.
 const MAX_ROWS_WITHOUT_SEARCH: usize = 12;
+
+/// The column by which the rows are shown, and whether they descend. It does not change the plan.
+type Order = Option<(Path, bool)>;
 
 /// Properties of [`GroupTable`].
 #[derive(Properties, PartialEq)]
@@ -38,11 +41,26 @@ pub struct GroupTableProps {
 pub fn GroupTable(props: &GroupTableProps) -> Html {
     let (groups, inputs) = (props.groups, &props.inputs);
     let query = use_state(String::new);
+    let order = use_state_eq(|| None);
+    use_effect_with(groups, {
+        let order = order.setter();
+        move |_| order.set(None)
+    });
     let row_count = groups.len(&inputs.plan);
     // Typing leaves the epoch unchanged, so a row stays even if its new name no longer matches.
-    let matches = use_memo(((*query).clone(), inputs.epoch, groups, row_count), |(query, ..)| {
-        matching_rows(&inputs.plan, groups, query)
-    });
+    let matches = use_memo(
+        ((*query).clone(), *order, inputs.epoch, groups, row_count),
+        |(query, order, ..)| {
+            let mut rows = matching_rows(&inputs.plan, groups, query);
+            if let Some((path, descends)) = *order {
+                groups.sort(&inputs.plan, &mut rows, path);
+                if descends {
+                    rows.reverse();
+                }
+            }
+            rows
+        },
+    );
     let virtual_list = use_virtual_list(matches.len());
     let rows_ref = use_node_ref();
     {
@@ -59,7 +77,7 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
     }
     {
         // When a link targets a field in this table, clear the search and reveal its row.
-        let (query, virtual_list) = (query.clone(), virtual_list.clone());
+        let (query, order, virtual_list) = (query.clone(), order.setter(), virtual_list.clone());
         use_effect_with(inputs.focus_target, move |focus_target| {
             let row = match focus_target {
                 Some((Field::Host(index, _), _)) if groups == TableKind::Hosts => index,
@@ -67,6 +85,7 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
                 _ => return,
             };
             query.set(String::new());
+            order.set(None);
             virtual_list.reveal(*row);
         });
     }
@@ -76,11 +95,12 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
     };
     let (title, subtitle) = totals(groups, &inputs.plan);
     let add = {
-        let (dispatch, query, virtual_list) =
-            (inputs.dispatch.clone(), query.setter(), virtual_list.clone());
+        let (dispatch, query, order, virtual_list) =
+            (inputs.dispatch.clone(), query.setter(), order.setter(), virtual_list.clone());
         Callback::from(move |_: MouseEvent| {
             dispatch.emit(Action::Edit(Edit::add(groups)));
             query.set(String::new());
+            order.set(None);
             // The new row is appended, so its index is the previous row count.
             virtual_list.reveal(row_count);
             focus_soon(groups.field(row_count, groups.columns()[0]).id());
@@ -122,7 +142,7 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
     html! {
         <Card {title} {subtitle} {actions} class="groups">
             if !matches.is_empty() {
-                { header_row(groups, virtual_list.is_scrollable(), &inputs.dispatch) }
+                { header_row(groups, virtual_list.is_scrollable(), &order) }
             }
             if virtual_list.is_scrollable() {
                 <PrintedRows table={groups} rows={matches.to_vec()} inputs={inputs.clone()} />
@@ -167,16 +187,19 @@ fn totals(groups: TableKind, plan: &Plan) -> (String, String) {
 
 /// The column headers. Those of the editable columns sort the rows. Above a long list they leave space
 /// for its scroll bar.
-fn header_row(groups: TableKind, is_long: bool, dispatch: &Callback<Action>) -> Html {
+fn header_row(groups: TableKind, is_long: bool, order: &UseStateHandle<Order>) -> Html {
     let cpu_label = match groups {
         TableKind::Hosts => "Cores",
         TableKind::Vms => "vCPUs",
     };
     let header = |(index, (path, label)): (usize, (Path, &'static str))| {
-        let sort = sends(dispatch, Action::Edit(Edit::Sort(groups, path)));
+        let descends = order.filter(|(column, _)| *column == path).map(|(_, descends)| descends);
+        let order = order.clone();
+        let sort = move |_| order.set(Some((path, *order == Some((path, false)))));
         html! {
             <button type="button" title={format!("Sort by {}", label.to_lowercase())} tabindex={roving_tabindex(index == 0)} onclick={sort}>
                 { label }
+                if let Some(descends) = descends { <span aria-hidden="true">{ if descends { " ▼" } else { " ▲" } }</span> }
             </button>
         }
     };

@@ -11,10 +11,10 @@ use web_sys::{FileList, HtmlDetailsElement, HtmlElement, HtmlInputElement, Node}
 use yew::prelude::*;
 
 use crate::browser::dom::{self, pick_files};
-use crate::browser::storage::{keep_copy, unused_name};
+use crate::browser::storage::{keep_copy, may_be_evicted, needs_permission, unused_name};
 use crate::browser::theme::Theme;
 use crate::dialogs::exports::save;
-use crate::kit::{Icon, sends};
+use crate::kit::{Icon, sends, use_storage_changes};
 use crate::library::LibraryEntry;
 use crate::page::Opened;
 use crate::state::{Action, ViewState};
@@ -86,12 +86,24 @@ pub fn PlanMenu(props: &PlanMenuProps) -> Html {
     };
     let saved = use_state(Vec::new);
     let has_single_file = use_state_eq(|| false);
+    let warning = use_state_eq(|| None);
+    let changes = use_storage_changes();
+    {
+        let (menu, saved) = (menu.clone(), saved.setter());
+        use_effect_with(changes, move |_| {
+            if menu.cast::<HtmlDetailsElement>().is_some_and(|menu| menu.open()) {
+                saved.set(saved_clusters());
+            }
+        });
+    }
     let ontoggle = {
         let (saved, has_single_file) = (saved.setter(), has_single_file.setter());
+        let warning = warning.setter();
         Callback::from(move |event: Event| {
             if event.target_unchecked_into::<HtmlDetailsElement>().open() {
                 saved.set(saved_clusters());
                 has_single_file.set(dom::has_single_file());
+                warning.set(storage_warning());
             }
         })
     };
@@ -112,6 +124,7 @@ pub fn PlanMenu(props: &PlanMenuProps) -> Html {
                     { item("Check another cluster…", navigate_to("new")) }
                     { item("Open a file…", Callback::from(|_| pick_files())) }
                     { item("Plans in this browser…", sends(&props.open, Opened::Versions)) }
+                    { for warning.map(|text| item(text, sends(&props.open, Opened::Versions))) }
                     { item("Examples…", sends(&props.open, Opened::Examples)) }
                 </ul>
                 { for props.plan.as_ref().map(plan_items) }
@@ -210,6 +223,12 @@ fn on_escape(menu: &NodeRef) -> Callback<KeyboardEvent> {
             close(&menu);
         }
     })
+}
+
+/// The entry that makes the user's work safer, if this browser does not keep it.
+fn storage_warning() -> Option<&'static str> {
+    let backup = may_be_evicted().then_some("Back up your plans as a file…");
+    needs_permission().then_some("Save in this browser…").or(backup)
 }
 
 /// The most recently saved plans and fleets.

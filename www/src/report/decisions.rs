@@ -1,21 +1,16 @@
-//! The user's decisions in a client report. They are saved among its settings.
-//!
-//! A key has the name of a cluster or an item, and a choice has its own wording. So a decision
-//! applies after an update only if the same choice is still offered for the same cluster.
+//! The inputs of a client report. A fleet has them beside its plans, and a single cluster in its plan.
+
+use headroom_document::plans::decided_cluster;
 
 /// The names and values of a report's settings.
 pub type Settings = Vec<(String, String)>;
 
-/// The start of the key for the chosen fix or option of a cluster.
-pub const CHOICE: &str = "choice:";
-/// The same for its note.
-pub const NOTE: &str = "note:";
-/// The same for the unit price of an item.
+/// The start of the key for the unit price of an item.
 pub const PRICE: &str = "price:";
 
-/// Whether a setting is a decision.
+/// Whether a setting is a price or a decision.
 pub fn is_key(key: &str) -> bool {
-    [CHOICE, NOTE, PRICE].iter().any(|prefix| key.starts_with(prefix))
+    key.starts_with(PRICE) || decided_cluster(key).is_some()
 }
 
 /// The value of a setting, or an empty string if it is not set.
@@ -29,14 +24,11 @@ pub fn set(settings: &mut Settings, key: &str, value: String) {
     settings.extend((!value.is_empty()).then(|| (key.to_owned(), value)));
 }
 
-/// The cluster that a setting is a choice or a note for.
-pub fn cluster_of(key: &str) -> Option<&str> {
-    key.strip_prefix(CHOICE).or(key.strip_prefix(NOTE))
-}
-
-/// Lets the decisions follow a cluster's new name.
-pub fn rename(settings: &mut Settings, old: &str, new: &str) {
-    for (key, _) in settings.iter_mut().filter(|(key, _)| cluster_of(key) == Some(old)) {
-        key.replace_range(key.len() - old.len().., new);
+/// Adds the prices of `other` for the items that have none.
+pub fn add_prices(settings: &mut Settings, other: &Settings) {
+    for (key, price) in other {
+        if key.starts_with(PRICE) && get(settings, key).is_empty() {
+            settings.push((key.clone(), price.clone()));
+        }
     }
 }

@@ -24,6 +24,7 @@ use headroom_text::report::brief::{AdviceName, PlacementBrief};
 use headroom_text::report::change::ordered_moves;
 use headroom_text::report::fleet::{Fleet, FleetCluster};
 use headroom_text::report::fleet_line::FleetLine;
+use headroom_text::report::shopping::identity::fix_identity;
 use headroom_text::report::shopping::{Item, fix_items};
 use serde::{Deserialize, Serialize};
 
@@ -284,6 +285,8 @@ pub struct NextStep {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Step {
     pub title: String,
+    /// What it buys or changes, by which a decision refers to it.
+    pub identity: String,
     /// Whether every check passes afterward, without an assumption.
     pub is_complete: bool,
     /// Whether it is expected to suffice.
@@ -307,7 +310,13 @@ impl WorkerRequest for FindNextStep {
     type Response = Option<NextStep>;
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
-        let analysis = cache.analysis();
+        NextStep::new(cache.analysis())
+    }
+}
+
+impl NextStep {
+    /// `None` if the plan needs no fix, or none was found.
+    pub fn new(analysis: &Analysis) -> Option<NextStep> {
         let advice = analysis.next_actions(&mut |_| {})?;
         let (current, overview) = (analysis.plan(), analysis.overview()?);
         let mut fixes = Fixes::new(current, advice, MAX_FIXES).with_choices(analysis);
@@ -317,16 +326,24 @@ impl WorkerRequest for FindNextStep {
         let steps = fixes.options.iter_mut().zip(&advice.actions).map(|(fix, action)| {
             let proposed = fix.plan.take();
             let moves = proposed.as_deref().filter(|_| fix.change.is_unordered);
+            let items = fix_items(action, overview);
             Step {
                 title: fix.change.title.clone(),
+                identity: fix_identity(action, &items),
                 is_complete: fix.status.recovers() && (proposed.is_some() || has_free_fix),
                 recovers: fix.status.recovers(),
                 choice: ChoiceText::new(action, overview),
-                items: fix_items(action, overview),
+                items,
                 moves: moves.and_then(|proposed| move_table(current, proposed)).map(Shared::new),
             }
         });
         let steps = Vec::from_iter(steps);
+        if let Some(table) = &mut fixes.choices {
+            // The table has every fix that the user can decide on.
+            let offered = steps.iter().rposition(|step| step.recovers).map_or(0, |last| last + 1);
+            let further = steps[..offered].iter().skip(table.rows.len());
+            table.rows.extend(further.map(|step| step.choice.clone()));
+        }
         let now = if fixes.options[0].is_free {
             step_titles(&advice.actions[0])
         } else {

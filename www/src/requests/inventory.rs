@@ -40,8 +40,8 @@ pub enum ImportProgress {
     Reading(f64),
     /// A plan, a link, or an error.
     Opened(Box<OpenResult>),
-    /// A backup of a browser's plans.
-    Backup(Result<Backup, OpenError>),
+    /// Backups of a browser's plans.
+    Backup(Result<Vec<Backup>, OpenError>),
     /// A fleet file.
     Fleet(Export),
     /// Tables with several clusters that need no input from the user.
@@ -77,8 +77,12 @@ impl WorkerRequest for ReadFiles {
         // Scale the remaining progress to the range that unpacking has left.
         let mut emit = |fraction| emit(done + (1.0 - done) * fraction);
         let mut progress = Progress::new(&mut emit);
-        if let Some((plans::Kind::Stored, text)) = plans_in(&files) {
-            return ImportProgress::Backup(Backup::parse(&text));
+        let backups = files.chunks(1).map(|file| match plans_in(file)? {
+            (plans::Kind::Stored, text) => Some(Backup::parse(&text)),
+            (plans::Kind::Fleet, _) => None,
+        });
+        if let Some(backups) = Option::from_iter(backups).filter(|_| !files.is_empty()) {
+            return ImportProgress::Backup(backups);
         }
         let is_link = files.iter().filter_map(text_of).any(link::looks_like_link);
         // Parsing a text takes about as long as reading its rows.

@@ -220,6 +220,7 @@ request_set! {
     update::FindUpdates,
     update::AssessUpdate,
     update::DescribeUpdates,
+    update::FindUpdatedFixes,
     plan_io::ToExport,
     fixes::ToScript,
     collect::Script,

@@ -13,12 +13,24 @@ use headroom_output::import::requirements;
 use headroom_output::report::fleet::UpdateLine;
 use serde::{Deserialize, Serialize};
 
-use super::fleet::{Export, Member};
+use super::fleet::{Export, Member, NextStep};
 use super::{WorkerCache, WorkerRequest};
 use crate::example;
 use crate::report::fixes::Fixes;
 use crate::report::warning::Warning;
 use crate::shared::Shared;
+
+/// Finds the fixes of updated plans, to check the decisions for them.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct FindUpdatedFixes(pub Vec<Shared<Update>>);
+
+impl WorkerRequest for FindUpdatedFixes {
+    type Response = Vec<Option<NextStep>>;
+
+    fn handle(self, _: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        self.0.iter().map(|update| NextStep::new(&Analysis::for_plan(&update.plan))).collect()
+    }
+}
 
 /// Finds the plans that the clusters of an input update.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]

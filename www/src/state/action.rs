@@ -43,9 +43,11 @@ pub enum Action {
     RevertKeystrokes,
     /// Undoes the last step.
     Undo,
+    /// Undoes what the newest notice confirms, which may be the opening of a plan.
+    UndoNotice,
     /// Redoes the last undone step.
     Redo,
-    /// Opens a new plan with its own ID. Undo returns to the previous plan.
+    /// Opens a new plan with its own ID.
     Open(Rc<Plan>, Notice),
     /// Marks the plan that was just opened as the example with this link.
     MarkAsExample(Rc<str>),

@@ -37,15 +37,13 @@ pub struct Document {
     pub loaded: Option<Rc<Plan>>,
     /// The latest link of a shared or typed plan, or the link of an example.
     pub link: Option<Rc<str>>,
-    /// For a plan from the user's own earlier address, the ID of its newer saved state.
+    /// For a plan from the user's own address, the ID of its saved state, which differs.
     pub newer: Option<Id>,
     /// The proposed change of the plan.
     pub proposal: ProposalSlot,
     pub(super) history: History,
-    /// The plan that was open when this one was created. Undo returns to it.
+    /// The plan that was open when this one was created. The Undo button of that notice returns to it.
     pub(super) previous: Option<Id>,
-    /// The plan that was open before undo returned to this one. Redo reopens it.
-    pub(super) next: Option<Id>,
 }
 
 impl Document {
@@ -60,7 +58,6 @@ impl Document {
             proposal: ProposalSlot::new(plan.clone()),
             history: History::new(plan),
             previous: None,
-            next: None,
         }
     }
 

@@ -52,8 +52,6 @@ pub enum Edit {
     SetProbe(Option<ProbeVm>),
     /// Sets the monthly growth in the number of VMs. `None` means no growth.
     SetGrowth(Option<Percent>),
-    /// Sorts hosts or VMs by a column.
-    Sort(TableKind, Path),
     /// Writes this text into one field of these rows.
     SetInRows(TableKind, Vec<usize>, Path, String),
     /// Pastes spreadsheet cells.
@@ -128,7 +126,6 @@ impl Edit {
             Edit::ResolveNote(index) => resolve_note(plan, *index),
             Edit::SetProbe(probe) => plan.probe = *probe,
             Edit::SetGrowth(growth) => plan.growth_per_month = *growth,
-            Edit::Sort(table, path) => table.sort(plan, path),
             Edit::SetInRows(table, rows, path, text) => {
                 for row in rows {
                     table.field(*row, path).write(plan, text)?;

@@ -6,8 +6,9 @@ pub mod table;
 use std::rc::Rc;
 
 use headroom_assess::assess::checks::SummaryStatus;
+use headroom_document::plans::take_decision;
 use headroom_model::base::sorting::sort_by_key;
-use headroom_model::model::{ImportNote, NoteResult, Plan};
+use headroom_model::model::{Decision, ImportNote, NoteResult, Plan};
 use headroom_text::report::fleet::{Fleet, FleetCluster};
 use js_sys::Array;
 
@@ -44,6 +45,8 @@ pub enum FleetAction {
     Table(Patch<TableState>),
     /// Changes one setting of the client report.
     EditReport(Patch<Vec<(String, String)>>),
+    /// Changes the decision for the cluster with this index in the client report.
+    Decide(usize, Patch<Decision>),
     /// Replaces the settings of the client report.
     Report(Vec<(String, String)>),
 }
@@ -71,7 +74,7 @@ pub struct FleetState {
     pub baseline: Option<Shared<Baseline>>,
     /// The filter, the search and the order of the table.
     pub table: TableState,
-    /// The title, the author, the sizings and the decisions of the client report, as names and values.
+    /// The title, the author, the sizings and the prices of the client report, as names and values.
     pub report_settings: Vec<(String, String)>,
 }
 
@@ -190,6 +193,12 @@ impl ClusterEntry {
 impl FleetState {
     /// The clusters of an export, none of them assessed.
     pub fn new(export: Export, source_name: &str, source: Option<(Array, Rc<str>)>) -> FleetState {
+        let mut report_settings = export.report;
+        if report_settings.is_empty() {
+            for plan in export.members.iter().flat_map(|member| &member.plan) {
+                decisions::add_prices(&mut report_settings, &plan.report);
+            }
+        }
         let entries = export.members.into_iter().map(ClusterEntry::new);
         FleetState {
             source_name: source_name.into(),
@@ -202,7 +211,7 @@ impl FleetState {
             update_count: 0,
             baseline: None,
             table: TableState::default(),
-            report_settings: export.report,
+            report_settings,
         }
     }
 
@@ -290,15 +299,19 @@ impl FleetState {
     }
 
     /// Appends the clusters of another export, and numbers those whose name is taken.
-    pub(super) fn append(&mut self, other: FleetState) {
+    pub(super) fn append(&mut self, mut other: FleetState) {
+        decisions::add_prices(&mut self.report_settings, &other.report_settings);
         self.source_name = format!("{}, {}", self.source_name, other.source_name).into();
         // Importing either export again would drop the clusters of the other.
         self.source = None;
         for mut member in other.export().members {
             let names = Vec::from_iter(self.entries.iter().map(|entry| entry.name.clone()));
+            let decision = take_decision(&mut other.report_settings, &member.name);
             member.name = super::place::unused_name(&member.name, &names);
             if let Ok(Shared(plan)) = &mut member.plan {
-                Rc::make_mut(plan).name.clone_from(&member.name);
+                let plan = Rc::make_mut(plan);
+                plan.name.clone_from(&member.name);
+                plan.decision = decision.unwrap_or_else(|| plan.decision.clone());
             }
             member.warnings.extend_from_slice(&other.warnings);
             self.entries.push(Rc::new(ClusterEntry::new(member)));
@@ -331,31 +344,29 @@ impl FleetState {
         self.entries.get(self.index_of(id)?).map(|entry| &**entry)
     }
 
-    /// Sets the current plan of the cluster with this ID. A new plan invalidates the rating and the
-    /// advice.
+    /// Sets the current plan of the cluster with this ID.
     pub fn update(&mut self, id: &str, plan: &Rc<Plan>) {
-        let Some(old) = self.entry(id).filter(|entry| !entry.has_plan(plan)) else { return };
-        // While the user types, a name may equal that of another cluster.
-        let is_unique = self
-            .entries
-            .iter()
-            .filter(|entry| [&old.name, &plan.name].contains(&&entry.name))
-            .count()
-            == 1;
-        let entry = self.index_of(id).and_then(|index| self.entries.get_mut(index));
-        if let Some(entry) = entry.map(Rc::make_mut) {
-            if !plan.name.trim().is_empty() {
-                if is_unique {
-                    decisions::rename(&mut self.report_settings, &entry.name, &plan.name);
-                }
-                entry.name.clone_from(&plan.name);
-            }
-            // `is_edited` compares pointers, so share the pointer if the plan equals the imported
-            // one again.
-            if entry.imported.as_ref() == Some(plan) {
-                entry.imported = Some(plan.clone());
-            }
-            entry.plan = Some(plan.clone());
+        if let Some(index) = self.index_of(id) {
+            self.set_plan(index, plan);
+        }
+    }
+
+    /// Sets the current plan of a cluster. Its results stay if only its decisions differ.
+    pub(super) fn set_plan(&mut self, index: usize, plan: &Rc<Plan>) {
+        let Some(entry) = self.entries.get_mut(index).filter(|entry| !entry.has_plan(plan)) else {
+            return;
+        };
+        let entry = Rc::make_mut(entry);
+        let is_same = |other: &Rc<Plan>| other.equals_without_decisions(plan);
+        if !plan.name.trim().is_empty() {
+            entry.name.clone_from(&plan.name);
+        }
+        // `is_edited` compares pointers, so share the pointer if the plan equals the imported one again.
+        if entry.imported.as_ref().is_some_and(is_same) {
+            entry.imported = Some(plan.clone());
+        }
+        let is_decided = |old: &Rc<Plan>| old != plan && is_same(old);
+        if !entry.plan.replace(plan.clone()).as_ref().is_some_and(is_decided) {
             (entry.rating, entry.advice, entry.answers) = (None, FixSearch::Pending, None);
         }
     }

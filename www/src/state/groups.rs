@@ -53,17 +53,11 @@ impl TableKind {
         }
     }
 
-    /// Sorts the rows by a column in ascending order, or reverses them if they are already sorted.
-    pub fn sort(self, plan: &mut Plan, path: Path) {
+    /// Sorts the indices of rows by a column, in ascending order.
+    pub fn sort(self, plan: &Plan, rows: &mut [usize], path: Path) {
         match self {
-            TableKind::Hosts => {
-                let hosts = sorted_rows(plan, &plan.hosts, path);
-                plan.hosts = hosts;
-            }
-            TableKind::Vms => {
-                let vms = sorted_rows(plan, &plan.vms, path);
-                plan.vms = vms;
-            }
+            TableKind::Hosts => sort_rows(plan, &plan.hosts, rows, path),
+            TableKind::Vms => sort_rows(plan, &plan.vms, rows, path),
         }
     }
 
@@ -101,23 +95,17 @@ fn insert_rows<T: Clone>(
     rows.splice(position..position, new_rows.iter().cloned());
 }
 
-fn sorted_rows<T: HasSettings + PartialEq>(plan: &Plan, groups: &[T], path: Path) -> Vec<T> {
+fn sort_rows<T: HasSettings>(plan: &Plan, groups: &[T], rows: &mut [usize], path: Path) {
     let Some(setting) = T::fields().find(|setting| setting.path == path) else {
-        return groups.to_vec();
+        return;
     };
     let key = |group: &T| match setting.effective(group, plan).value {
         Value::Number(number) => (number, String::new()),
         Value::Text(text) => (0, text.to_lowercase()),
         Value::None | Value::Names(_) | Value::Disks(_) | Value::Ports(_) => (0, String::new()),
     };
-    let (keys, mut order) =
-        (Vec::from_iter(groups.iter().map(key)), Vec::from_iter(0..groups.len()));
-    sort_by_key(&mut order, |position| &keys[*position]);
-    let mut sorted = Vec::from_iter(order.into_iter().map(|position| groups[position].clone()));
-    if sorted == groups {
-        sorted.reverse();
-    }
-    sorted
+    let keys = Vec::from_iter(groups.iter().map(key));
+    sort_by_key(rows, |row| &keys[*row]);
 }
 
 /// Splits tab-separated text from a spreadsheet into rows of cells. Returns `None` unless there are
@@ -183,14 +171,12 @@ mod tests {
     }
 
     #[test]
-    fn sorting_twice_reverses_the_order() {
-        let mut plan = paste_vms("b\t1\t8\t2\na\t1\t16\t2\nc\t1\t4\t2").expect("VMs");
-        let names = |plan: &Plan| plan.vms.iter().map(|vm| vm.name.clone()).collect::<String>();
-        TableKind::Vms.sort(&mut plan, "vms[].name");
-        assert_eq!(names(&plan), "abc");
-        TableKind::Vms.sort(&mut plan, crate::state::VM_MEMORY);
-        assert_eq!(names(&plan), "cba");
-        TableKind::Vms.sort(&mut plan, crate::state::VM_MEMORY);
-        assert_eq!(names(&plan), "abc");
+    fn rows_are_sorted_by_name_or_by_size() {
+        let plan = paste_vms("b\t1\t8\t2\na\t1\t16\t2\nc\t1\t4\t2").expect("VMs");
+        for (path, expected) in [("vms[].name", [1, 0, 2]), (crate::state::VM_MEMORY, [2, 0, 1])] {
+            let mut rows = [0, 1, 2];
+            TableKind::Vms.sort(&plan, &mut rows, path);
+            assert_eq!(rows, expected);
+        }
     }
 }

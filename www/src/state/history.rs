@@ -138,8 +138,17 @@ impl History {
         self.typed_field = None;
         self.future.clear();
         let before = std::mem::replace(&mut self.present, plan.clone());
-        self.remote_edits
-            .push(RemoteEdit { change: [before, plan], unpatched_count: self.past.len() });
+        let unpatched_count = self.past.len();
+        match self.remote_edits.last_mut() {
+            // Consecutive edits are applied to the older snapshots as one.
+            Some(last)
+                if last.unpatched_count == unpatched_count
+                    && Rc::ptr_eq(&last.change[1], &before) =>
+            {
+                last.change[1] = plan;
+            }
+            _ => self.remote_edits.push(RemoteEdit { change: [before, plan], unpatched_count }),
+        }
     }
 
     /// Makes the next keystroke start a new step.

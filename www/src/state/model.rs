@@ -8,6 +8,7 @@
 //! A *document* is a plan with its ID, proposal and undo history. A *fleet* is a set of imported
 //! clusters. Text that cannot be parsed stays in `invalid_inputs` and never enters the plan.
 
+mod deciding;
 mod documents;
 mod fleet;
 mod form;
@@ -88,6 +89,10 @@ pub struct Model {
     pub update: Option<Rc<PendingUpdate>>,
     /// The open fleet, from the last export with multiple clusters.
     pub clusters: Option<FleetState>,
+    /// The open plan with the results for its client report, while that is shown. It is never stored.
+    alone: Option<FleetState>,
+    /// The state before an update of several clusters, while that is the latest action.
+    before_update: Option<Rc<updating::BeforeUpdate>>,
     /// The text of a proposal from the URL, until a worker has decoded it.
     pub encoded_proposal: Option<String>,
     /// The notifications, newest last.
@@ -154,6 +159,8 @@ impl Model {
             import_count: 0,
             update: None,
             clusters: None,
+            alone: None,
+            before_update: None,
             encoded_proposal: None,
             notices: Rc::default(),
             has_unreadable: false,
@@ -281,9 +288,8 @@ impl Model {
         self.failed_plan = None;
         self.document.proposal.clear_failure();
         for plan in std::mem::take(&mut self.failed_clusters) {
-            if let Some(entry) =
-                self.clusters.as_mut().and_then(|fleet| fleet.entry_for_plan_mut(&plan))
-            {
+            let mut fleets = self.alone.iter_mut().chain(&mut self.clusters);
+            if let Some(entry) = fleets.find_map(|fleet| fleet.entry_for_plan_mut(&plan)) {
                 (entry.rating, entry.advice) = (None, FixSearch::Pending);
             }
         }
@@ -337,14 +343,12 @@ impl Model {
             || self.document.proposal.can_undo()
             || !self.invalid_inputs.is_empty()
             || self.has_form_errors()
-            || self.document.previous.is_some()
+            || self.before_update.is_some()
     }
 
     /// Whether there is a step to redo.
     pub fn can_redo(&self) -> bool {
-        self.document.history.can_redo()
-            || self.document.proposal.can_redo()
-            || self.document.next.is_some()
+        self.document.history.can_redo() || self.document.proposal.can_redo()
     }
 
     /// Applies an edit and records it for undo. A failed edit leaves the plan unchanged and shows
@@ -372,14 +376,12 @@ impl Model {
                     let before = self.plan().clone();
                     self.document.history.push(Rc::new(plan), edit.typed_field());
                     // `update_input_state` has handled typing and known row shifts. Any other edit,
-                    // such as a sort, may also have moved rows.
+                    // such as a replacement, may also have moved rows.
                     if edit.row_shift().is_none() && !matches!(edit, Edit::Text(..)) {
                         self.remap_invalid_inputs(&before);
                     }
                     self.is_typing = edit.typed_field().is_some();
                     self.mark_edited();
-                    // After an edit, Redo no longer switches to the plan that Undo left.
-                    self.document.next = None;
                     self.document.proposal.clear_redo();
                     let notice = match edit {
                         Edit::Paste(paste) => {
@@ -507,13 +509,15 @@ impl Model {
             Rc::new(Messages::new(&self.invalid_inputs, &self.input_warnings, self.problems()));
     }
 
-    /// Undoes the most recent action. Invalid text counts as one action. With no edits left,
-    /// returns to the previous plan.
+    /// Undoes the most recent action. Invalid text counts as one action. It never leaves the open plan.
     fn undo(&mut self) {
         // A confirmation would describe the step that is undone.
         let confirms =
             |notice: &Notice| notice.is_transient() || notice.button == Some(NoticeButton::Undo);
         Rc::make_mut(&mut self.notices).retain(|notice| !confirms(notice));
+        if let Some(before) = self.before_update.take() {
+            return self.undo_update(&before);
+        }
         if self.form_draft.take_if(|draft| draft.has_errors()).is_some() {
             return;
         }
@@ -525,21 +529,22 @@ impl Model {
         if self.document.proposal.can_undo() {
             self.document.proposal.undo();
             self.expire_notices();
-        } else if self.document.history.can_undo() {
-            self.move_in_history(History::undo);
         } else {
-            self.return_to_previous();
+            self.move_in_history(History::undo);
         }
         self.refresh_messages();
+    }
+
+    /// Undoes what a notice confirms. In a plan without edits, that is its opening.
+    fn undo_notice(&mut self) {
+        if self.can_undo() { self.undo() } else { self.return_to_previous() }
     }
 
     fn redo(&mut self) {
         if self.document.proposal.can_redo() {
             self.document.proposal.redo();
-        } else if self.document.history.can_redo() {
+        } else {
             self.move_in_history(History::redo);
-        } else if let Some(next) = self.document.next.take() {
-            self.switch_to(&next);
         }
         self.refresh_messages();
     }
@@ -578,6 +583,7 @@ impl Model {
     /// Removes stale errors and Undo buttons from the notices. After another change, such a button
     /// would undo the wrong step.
     fn expire_notices(&mut self) {
+        self.before_update = None;
         self.expire_failures();
         let offers_undo = |notice: &Notice| notice.button == Some(NoticeButton::Undo);
         if self.notices.iter().any(offers_undo) {

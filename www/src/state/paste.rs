@@ -99,6 +99,12 @@ impl Paste {
             ));
         }
         let named = self.named_rows(plan, &lines);
+        let hidden =
+            named.iter().flatten().find(|row| self.is_filtered && !self.rows.contains(row));
+        if let Some(row) = hidden {
+            let name = self.name(plan, *row);
+            return Err(format!("Another row is named “{name}”. Clear the search to replace it."));
+        }
         // Beside rows that are matched by name, another name is a new row and not a rename.
         let is_by_name = named.iter().any(Option::is_some);
         let positions = if is_by_name { &[][..] } else { &self.rows };
@@ -148,10 +154,8 @@ impl Paste {
     /// For each line with a name and further cells, the row that already has this name. Writing it into
     /// another row would rename that one, and so move its VMs.
     fn named_rows(&self, plan: &Plan, lines: &[Vec<String>]) -> Vec<Option<usize>> {
-        let rows =
-            (0..self.table.len(plan)).filter(|row| !self.is_filtered || self.rows.contains(row));
         let mut by_name: Lookup<&str, usize> =
-            rows.map(|row| (self.name(plan, row), row)).collect();
+            (0..self.table.len(plan)).map(|row| (self.name(plan, row), row)).collect();
         let whole_rows =
             lines.iter().map(|line| line.first().filter(|_| self.column == 0 && line.len() > 1));
         whole_rows.map(|name| by_name.swap_remove(name?.trim())).collect()

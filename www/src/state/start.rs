@@ -65,7 +65,7 @@ mod tests {
     use crate::requests::assess::{Assess, streamed};
     use crate::requests::open::{OpenError, PlanReadResult};
     use crate::requests::run_sync;
-    use crate::state::{Edit, Field, Freshness, NoticeButton, Origin, TableKind};
+    use crate::state::{Edit, Field, Freshness, NoticeButton, Origin};
     use headroom_model::base::problem::Severity;
     use headroom_model::model::PlatformId;
 
@@ -253,7 +253,9 @@ mod tests {
         let undone = apply_actions((*removed).clone(), [Action::Undo]);
         assert_invalid_row(&undone, 1);
         assert_invalid_row(&apply_actions((*undone).clone(), [Action::Redo]), 0);
-        let sort = Action::Edit(Edit::Sort(TableKind::Vms, "vms[].name"));
+        let sort = Action::Edit(Edit::Patch(crate::state::Patch::new(|plan: &mut Plan| {
+            plan.vms.reverse()
+        })));
         let sorted = apply_actions((*undone).clone(), [sort]);
         let index_of = |model: &Model, name: &str| {
             let mut vms = model.plan().vms.iter();

@@ -11,7 +11,7 @@ use headroom_model::base::words::counted;
 use yew::prelude::*;
 
 use super::checks::storage_results;
-use super::clusters::open_client_report;
+use super::clusters::{client_report, open_client_report};
 use super::fixes::{comparison, next_step};
 use super::qr_code::LinkQrCode;
 use super::readiness::readiness;
@@ -47,6 +47,9 @@ const APPENDIX_PARAM: &str = "appendix";
 
 /// The summary for a manager, followed by the selected parts.
 pub fn report(page: Page<'_>) -> Html {
+    if let Some(alone) = page.model.reported_clusters().filter(|_| page.model.reports_open_plan()) {
+        return client_report(page, alone);
+    }
     if is_only_sizing(page.model.plan()) {
         return html! { <Printable><div class="inline no-print"><PrintButton /></div><div class="whole-report">{ sizing::replacement(page) }</div></Printable> };
     }

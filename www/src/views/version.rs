@@ -42,9 +42,10 @@ fn Comparison(props: &ComparisonProps) -> Html {
         set_saved.set(with_library(|library| library.version(plan, id)));
     });
     // The name identifies the plan for its user, so it stays.
-    let version = use_memo(((*saved).clone(), props.plan.name.clone()), |(saved, name)| {
+    let names = (props.plan.name.clone(), props.plan.imported_name.clone());
+    let version = use_memo(((*saved).clone(), names), |(saved, (name, imported))| {
         let plan = document::decode(&saved.as_ref()?.0).ok()?;
-        Some(Shared::new(Plan { name: name.clone(), ..plan }))
+        Some(Shared::new(Plan { name: name.clone(), imported_name: imported.clone(), ..plan }))
     });
     let (Some((text, time)), Some(version)) = (&*saved, &*version) else {
         let button = html! { <button type="button" onclick={sends(&props.open, Opened::Versions)}>{ "Saved plans" }</button> };

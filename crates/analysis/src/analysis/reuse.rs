@@ -24,11 +24,12 @@ pub struct Reusable {
     chosen_hosts: Option<Option<ChosenHosts>>,
 }
 
-/// The plan without its link speed and its sizing options.
+/// The plan without its link speed, its sizing options and its decisions.
 fn comparable(plan: &Plan) -> Plan {
     let mut plan = plan.clone();
     plan.set_link_speed(Some(BitRate::from_gigabits(1)));
     plan.sizing_options.clear();
+    plan.clear_decisions();
     plan
 }
 

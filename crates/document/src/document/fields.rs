@@ -115,6 +115,17 @@ pub struct Document {
     #[cfg_attr(feature = "schema", schemars(extend("since7" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub sizing_options: Vec<String>,
+    /// What the user has decided to do about the cluster. No answer depends on it.
+    #[cfg_attr(feature = "schema", schemars(extend("since11" = true)))]
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub decision: Decision,
+    /// The inputs of the cluster's client report, each as `NAME=VALUE`. The name of a price is `price:ITEM`.
+    #[cfg_attr(feature = "schema", schemars(extend("since11" = true)))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub report: Vec<String>,
+    /// The cluster's name in its inventory, if the user has renamed it. An update recognizes it by either name.
+    #[cfg_attr(feature = "schema", schemars(extend("since11" = true)))]
+    pub imported_name: Option<String>,
     /// The other settings of an imported Pacemaker cluster that affect a failover.
     #[cfg_attr(feature = "schema", schemars(extend("since4" = true)))]
     pub pacemaker: Option<super::pacemaker::Pacemaker>,
@@ -147,6 +158,19 @@ pub struct Document {
     /// The values in this file that are assumed, and were neither entered nor read.
     #[cfg_attr(feature = "schema", schemars(extend("since7" = true)))]
     pub assumed: Option<Assumed>,
+}
+
+/// A choice among the fixes and the replacement options of a cluster, and a note.
+#[derive(Debug, Default, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct Decision {
+    /// What the choice buys or changes. It applies while a fix or an option does the same.
+    pub choice: Option<String>,
+    /// The wording of the choice when it was made.
+    pub title: Option<String>,
+    /// The note for the client.
+    pub note: Option<String>,
 }
 
 /// The hosts that have the same older software version.

@@ -73,6 +73,7 @@ impl Serialize for Document<'_> {
             ),
             ("inventoryDate", Entry::Text(&date)),
             ("datacenter", Entry::Text(plan.datacenter.as_deref().unwrap_or_default())),
+            ("importedName", Entry::Text(plan.imported_name.as_deref().unwrap_or_default())),
             ("hosts", Entry::Hosts(plan)),
             ("vms", Entry::Vms(&plan.vms)),
             ("pools", Entry::Pools(&plan.pools)),
@@ -80,6 +81,9 @@ impl Serialize for Document<'_> {
             ("rules", Entry::Rules(&plan.rules)),
             ("importNotes", Entry::ImportNotes(&notes)),
             ("softwareAges", Entry::SoftwareAges(&plan.software_ages)),
+            ("decision.choice", Entry::Text(&plan.decision.choice)),
+            ("decision.title", Entry::Text(&plan.decision.title)),
+            ("decision.note", Entry::Text(&plan.decision.note)),
         ];
         entries.retain(|(_, entry)| !entry.is_empty());
         entries.extend(
@@ -87,8 +91,12 @@ impl Serialize for Document<'_> {
                 .map(|(path, texts, _)| (path, Entry::Value(Kind::Names, Value::Names(texts)))),
         );
         let options = Vec::from_iter(plan.sizing_options.iter().map(ToString::to_string));
-        if !options.is_empty() {
-            entries.push(("sizingOptions", Entry::Value(Kind::Names, Value::Names(&options))));
+        let report =
+            Vec::from_iter(plan.report.iter().map(|(name, value)| format!("{name}={value}")));
+        for (path, texts) in [("sizingOptions", &options), ("report", &report)] {
+            if !texts.is_empty() {
+                entries.push((path, Entry::Value(Kind::Names, Value::Names(texts))));
+            }
         }
         let defaults = Plan::plain();
         entries.extend(setting_entries(plan, &defaults));
@@ -175,6 +183,9 @@ pub(super) fn newest_field(plan: &Plan, notes: &[ImportNote]) -> Option<(&'stati
     let versions = std::iter::once(("platform", plan.platform_facts().since))
         .chain(lists(plan).map(|(path, _, since)| (path, since)))
         .chain(plan.sizing_options.first().map(|_| ("sizingOptions", 7)))
+        .chain((!plan.decision.is_empty()).then_some(("decision", 11)))
+        .chain(plan.report.first().map(|_| ("report", 11)))
+        .chain(plan.imported_name.as_ref().map(|_| ("importedName", 11)))
         .chain(field_versions(std::slice::from_ref(plan)))
         .chain(field_versions(&plan.hosts))
         .chain(field_versions(&plan.vms))

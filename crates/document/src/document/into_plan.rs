@@ -35,6 +35,14 @@ pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem
     plan.read_as = std::mem::take(&mut document.read_as);
     plan.sizing_options =
         document.sizing_options.drain(..).map(|text| SizingOption::parse(&text)).collect();
+    let fields::Decision { choice, title, note } = std::mem::take(&mut document.decision);
+    let [choice, title, note] = [choice, title, note].map(Option::unwrap_or_default);
+    plan.decision = headroom_model::model::Decision { choice, title, note };
+    for input in std::mem::take(&mut document.report) {
+        let (name, value) = input.split_once('=').unwrap_or((&input, ""));
+        plan.report.push((name.to_owned(), value.to_owned()));
+    }
+    plan.imported_name = document.imported_name.take().filter(|name| !name.is_empty());
     for age in std::mem::take(&mut document.software_ages) {
         if !age.hosts.is_empty() {
             plan.software_ages

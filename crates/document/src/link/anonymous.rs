@@ -45,7 +45,9 @@ pub fn anonymized_with_prefix(plan: &Plan, vm_prefix: &str) -> Plan {
     let mut result = plan.clone();
     result.name.clear();
     result.datacenter = None;
+    result.imported_name = None;
     result.read_as.clear();
+    result.clear_decisions();
     result.sizing_options.retain(|option| !option.has_names());
     result.hosts = hosts_for_renaming(plan);
     let hosts = rename_hosts(&mut result);

@@ -142,6 +142,8 @@ fn restore_hidden_values(plan: &mut Plan, sent: &Plan, own: &Plan) {
     if options.any(|option| option.has_names()) {
         plan.sizing_options.clone_from(&own.sizing_options);
     }
+    plan.inherit_decisions(own);
+    plan.imported_name.clone_from(&own.imported_name);
     if plan.read_as.is_empty() {
         plan.read_as.clone_from(&own.read_as);
     }

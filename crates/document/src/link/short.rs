@@ -79,8 +79,10 @@ pub fn without_names(plan: &Plan) -> Plan {
         datacenter: None,
         read_as: Vec::new(),
         sizing_options: Vec::new(),
+        imported_name: None,
         ..plan.clone()
     };
+    reduced.clear_decisions();
     let mut labels = NameGenerator::new("label");
     reduced.rename_labels(
         |text| labels.rename(text.to_owned()),

@@ -305,4 +305,10 @@ pub const KEYS: &[&str] = &[
     "drivesDown",
     "fencingMinHealthy",
     "fencingMaxUnhealthy",
+    "importedName",
+    "decision",
+    "choice",
+    "title",
+    "note",
+    "report",
 ];

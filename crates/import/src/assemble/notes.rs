@@ -90,8 +90,11 @@ pub(crate) fn add(plan: &mut Plan, problems: &Problems, only_half: Option<PlanPa
         // An inventory note can concern either half, and an update must know which.
         note.part = reported.part.or(only_half).filter(|_| check == CheckKind::Inventory);
         let is_unread_host = reported.leaves_host_out && check == CheckKind::Inventory;
-        let code = if is_unread_host { code::UNREAD_HOST } else { reported.problem.code.0 };
-        note.code = Some(code.into());
+        note.code = if is_unread_host {
+            Some(code::UNREAD_HOST.into())
+        } else {
+            Some(reported.problem.code.0.into())
+        };
         if let Some(part) = reported.part {
             part.set_subjects(&mut note, reported.names);
         }

@@ -1,5 +1,5 @@
-//! Records which hosts and VMs of an imported plan the user has added or resized, so that an update
-//! can tell those entries from changes in the cluster.
+//! Records which hosts and VMs of an imported plan the user has added or resized, and that the user has
+//! renamed it. An update can then tell those entries from changes in the cluster.
 
 use crate::base::{Interner, Lookup};
 use crate::model::bounds::MAX_VMS;
@@ -9,7 +9,7 @@ use crate::units::Memory;
 /// The name, count, memory and CPUs of a group.
 type Row<'a> = (&'a str, u32, (Memory, u32));
 
-/// Records in `plan` what an edit of `before` has added or resized.
+/// Records in `plan` what an edit of `before` has added, resized or renamed.
 pub fn record_entries(before: &Plan, plan: &mut Plan) {
     fn host(host: &HostGroup) -> Row<'_> {
         (&host.name, host.count, (host.memory, host.cores))
@@ -21,6 +21,11 @@ pub fn record_entries(before: &Plan, plan: &mut Plan) {
     let is_within_limit = |plan: &Plan| plan.vm_count().max(plan.host_count()) <= MAX_VMS;
     if !is_imported || !is_within_limit(before) || !is_within_limit(plan) {
         return;
+    }
+    if plan.name != before.name {
+        let own = || before.has_own_name().then(|| before.name.clone());
+        plan.imported_name =
+            before.imported_name.clone().or_else(own).filter(|name| *name != plan.name);
     }
     let [old, new] = [before, &*plan].map(|plan| Vec::from_iter(plan.hosts.iter().map(host)));
     let mut hosts = edited(&before.edited_hosts, &old, &new);

@@ -59,6 +59,12 @@ pub struct Plan {
     pub read_as: Vec<String>,
     /// The saved options of the web app's sizing. No answer for this plan depends on them.
     pub sizing_options: Vec<SizingOption>,
+    /// What the user has decided to do about the cluster.
+    pub decision: super::Decision,
+    /// The prices, the title and the other inputs of its client report, as names and values.
+    pub report: Vec<(String, String)>,
+    /// The cluster's name in its inventory, if the user has given it another.
+    pub imported_name: Option<String>,
     /// The additional configuration that affects failover in an imported Pacemaker cluster.
     pub pacemaker: Option<Box<super::pacemaker::Configuration>>,
     /// The version of the platform; `None`: not known, or implied by `platform`.
@@ -115,6 +121,9 @@ impl Plan {
             software_ages: Vec::new(),
             read_as: Vec::new(),
             sizing_options: Vec::new(),
+            decision: super::Decision::default(),
+            report: Vec::new(),
+            imported_name: None,
             pacemaker: None,
             platform_version: None,
             inventory_date: None,

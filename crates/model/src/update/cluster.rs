@@ -11,7 +11,12 @@ use crate::units::Percent;
 
 pub(super) fn update(plan: &mut Plan, input: &Plan, stated: &Stated) {
     if stated.has_field("name") || stated.has_name && !plan.has_own_name() {
-        plan.name.clone_from(&input.name);
+        match &mut plan.imported_name {
+            // The user's own name stays.
+            Some(imported) if !plan.name.trim().is_empty() => imported.clone_from(&input.name),
+            _ => plan.name.clone_from(&input.name),
+        }
+        plan.imported_name.take_if(|imported| *imported == plan.name);
     }
     update_platform(plan, input, stated);
     clear_outdated(plan, input, stated);

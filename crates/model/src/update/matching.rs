@@ -154,6 +154,13 @@ impl Match {
         !self.is_certain() && !self.completes_plan
     }
 
+    /// Whether the input has the plan's name, and nothing that the plan lacks. An export that was cut short does.
+    pub fn is_part(self) -> bool {
+        self.has_same_name == Some(true)
+            && !self.has_other_product
+            && self.overlaps().all(|overlap| overlap.common == overlap.in_input)
+    }
+
     /// Whether a confirmation of the update also confirms another name for the cluster.
     pub(super) fn is_rename(self) -> bool {
         self.is_doubtful() && self.has_same_name == Some(false)
@@ -261,6 +268,7 @@ impl<'a> Identity<'a> {
         });
         let common_vms = (vms.count() + grown_rows.count()).min(self.vms.len());
         let has_names = stated.has_name && self.plan.has_own_name() && input.plan.has_own_name();
+        let mut names = self.plan.imported_name.iter().chain([&self.plan.name]);
         let is_guess = self.plan.import_notes.iter().any(|note| note.is_platform_guess());
         let common_hosts = input.hosts.intersection(&self.hosts).count();
         let has_sized_hosts = self.plan.hosts.iter().any(|host| host.memory.kib() > 0);
@@ -277,7 +285,7 @@ impl<'a> Identity<'a> {
                 ..overlap(common_vms, self.vms.len(), input.vms.len())
             },
             has_same_name: has_names
-                .then(|| self.plan.name.eq_ignore_ascii_case(&input.plan.name))
+                .then(|| names.any(|name| name.eq_ignore_ascii_case(&input.plan.name)))
                 .filter(|is_same| *is_same || !stated.is_named_after_file),
             has_other_product: stated.has_product
                 && !is_guess

@@ -102,7 +102,8 @@ pub fn update(current: &Plan, input: &Plan, stated: &Stated) -> Update {
 fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) -> Update {
     let mut singles = groups::split(input);
     if stated.is_whole_plan {
-        let result = Update::new(input.clone(), changes::between(before, &singles, stated));
+        let mut result = Update::new(input.clone(), changes::between(before, &singles, stated));
+        result.plan.inherit_decisions(current);
         return Update { age_doubt: age::doubt(before, input), ..result };
     }
     for guess in &stated.guesses {
@@ -197,6 +198,9 @@ pub fn lost_settings(old: &Plan, new: &Plan, stated: &Stated) -> Vec<KeptSetting
     let mut settings = Vec::new();
     if plan.has_own_name() && plan.name != new.name {
         settings.push(format!("Name: {}", plan.name));
+    }
+    if old.has_decisions() && !new.has_decisions() {
+        settings.push("The decision and the inputs of the report".to_owned());
     }
     let is_confirmed_gap = |note: &ImportNote| note.is_gap() && !plan.import_notes.contains(note);
     if !resolved.is_empty() || new.import_notes.iter().any(is_confirmed_gap) {

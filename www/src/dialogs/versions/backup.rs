@@ -2,22 +2,42 @@
 
 use headroom_model::base::words::{counted, list};
 
+use yew::Callback;
+
 use super::OpenPlan;
 use crate::browser::storage::{self, now, with_library};
+use crate::browser::worker;
 use crate::dialogs::unsaved::{permission_notice, save_backup, save_failure_notice};
 use crate::library::{LibraryEntry, Restored};
 use crate::requests::backup_file::Backup;
 use crate::requests::open::OpenError;
+use crate::requests::proposal_link::StoreProposal;
 use crate::state::{Action, Notice, NoticeButton, Origin};
 
-/// Saves the library and the open plan, and returns the message for the user.
-pub fn save_all(open: Option<&OpenPlan>) -> &'static str {
+/// Saves the library and the open plan, and passes on the message for the user.
+pub fn save_all(open: Option<OpenPlan>, on_done: Callback<&'static str>) {
+    // The library has the proposals of all other plans.
+    let shared = open.as_ref().filter(|open| open.origin == Origin::Shared);
+    let Some((id, plans)) = shared
+        .and_then(|open| Some((open.id.to_string(), [open.plan.clone(), open.proposed.clone()?])))
+    else {
+        return on_done.emit(save(open.as_ref(), None));
+    };
+    worker::send(StoreProposal(plans), None, move |text| {
+        on_done.emit(match text {
+            Some(text) => save(open.as_ref(), Some((id, text))),
+            None => "The proposed change could not be saved. Try again.",
+        });
+    });
+}
+
+fn save(open: Option<&OpenPlan>, proposal: Option<(String, String)>) -> &'static str {
     let (mut entries, versions) = with_library(|library| (library.list(), library.list_versions()));
     let shared = open.filter(|open| open.origin == Origin::Shared);
     entries.extend(shared.map(|open| LibraryEntry { time: now(), ..open.entry() }));
     if entries.is_empty() && versions.is_empty() {
         "There are no plans to save."
-    } else if !save_backup("all-plans.headroom.json", entries) {
+    } else if !save_backup("all-plans.headroom.json", entries, proposal) {
         "The browser could not save the file."
     } else if open.is_some_and(|open| open.origin == Origin::Example) {
         "Saved, without the open example. Open the file in any browser to restore the plans."
@@ -26,23 +46,27 @@ pub fn save_all(open: Option<&OpenPlan>) -> &'static str {
     }
 }
 
-/// Adds the content of a backup to this browser, and returns the action that reports the result.
-pub fn restore_backup(backup: Result<Backup, OpenError>) -> Action {
+/// Adds the content of backups to this browser, and returns the action that reports the result.
+pub fn restore_backup(backups: Result<Vec<Backup>, OpenError>) -> Action {
     Action::Notify(
-        backup.map_or_else(|error| Notice::open_failed(&error), |backup| restore(&backup)),
+        backups.map_or_else(|error| Notice::open_failed(&error), |backups| restore(&backups)),
     )
 }
 
-fn restore(backup: &Backup) -> Notice {
-    if backup.plans.is_empty() && backup.versions.is_empty() {
+fn restore(backups: &[Backup]) -> Notice {
+    if backups.iter().all(|backup| backup.plans.is_empty() && backup.versions.is_empty()) {
         return Notice::failure("The file contains no plans.");
     }
     if storage::needs_permission() {
         let advice = "If you accept that, select “Save in this browser”, and open the file again.";
         return permission_notice("The backup is not restored yet.", advice);
     }
-    let Restored { plans, fleets, versions, failures } =
-        with_library(|library| library.restore(backup, storage::random(), now()));
+    let Restored { mut plans, mut fleets, mut versions, mut failures } = Restored::default();
+    for backup in backups {
+        let added = with_library(|library| library.restore(backup, storage::random(), now()));
+        (plans, fleets) = (plans + added.plans, fleets + added.fleets);
+        (versions, failures) = (versions + added.versions, failures + added.failures);
+    }
     if let Err(cause) = storage::flush() {
         return save_failure_notice(cause);
     }

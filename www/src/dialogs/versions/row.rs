@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use headroom_document::document;
 use headroom_model::base::words::{capitalized, counted};
+use headroom_model::edit::record_entries;
 use headroom_model::model::Plan;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -18,6 +18,8 @@ use crate::kit::sends;
 use crate::library::{LibraryEntry, SavedItem};
 use crate::shared::Shared;
 use crate::state::{Action, Edit, Field, Origin};
+
+const RENAME: &str = "Rename…";
 
 /// What an entry is to the open plan, which decides its commands.
 #[derive(Clone, PartialEq)]
@@ -63,14 +65,16 @@ pub fn Row(props: &RowProps) -> Html {
     };
     let details = [reason, time].into_iter().filter(|text| !text.is_empty());
     let details = Vec::from_iter(details).join(", ");
+    let rename_id = format!("start-renaming-{}", entry.id);
     let button = |text: &'static str, onclick: Callback<MouseEvent>| {
+        let id = (text == RENAME).then(|| rename_id.clone());
         let label = format!(
             "{}: {}, {}, {details}",
             text.trim_end_matches('…'),
             entry.name,
             entry.description()
         );
-        html! { <button type="button" {onclick} aria-label={label}>{ text }</button> }
+        html! { <button type="button" {id} {onclick} aria-label={label}>{ text }</button> }
     };
     let command = |run: fn(&RowProps)| {
         let props = props.clone();
@@ -103,9 +107,10 @@ pub fn Row(props: &RowProps) -> Html {
         })
     };
     let onsubmit = {
-        let (input, props) = (name_input.clone(), props.clone());
+        let (input, props, rename_id) = (name_input.clone(), props.clone(), rename_id.clone());
         set_mode.reform(move |event: SubmitEvent| {
             event.prevent_default();
+            focus_soon(rename_id.clone());
             let name = input.cast::<HtmlInputElement>().map(|input| input.value());
             props.on_done.emit(rename(&props, name.unwrap_or_default().trim()));
             Mode::Idle
@@ -115,6 +120,7 @@ pub fn Row(props: &RowProps) -> Html {
         let props = props.clone();
         set_mode.reform(move |()| {
             props.on_done.emit(delete(&props));
+            focus_soon(super::CLOSE_ID.to_owned());
             Mode::Idle
         })
     };
@@ -129,7 +135,7 @@ pub fn Row(props: &RowProps) -> Html {
             <div class="inline">
                 { first }
                 { button("Save", command(download)) }
-                if can_rename { { button("Rename…", start_renaming) } }
+                if can_rename { { button(RENAME, start_renaming) } }
                 if can_delete { { button("Delete…", sends(&set_mode, Mode::Deleting)) } }
             </div>
             if can_rename {
@@ -169,14 +175,14 @@ fn open(props: &RowProps) {
 }
 
 fn download(props: &RowProps) {
-    let LibraryEntry { name, text, .. } = &props.entry;
-    if !files::save(&files::file_name(name), "application/json", text) {
+    let LibraryEntry { name, text, .. } = current_entry(props);
+    if !files::save(&files::file_name(&name), "application/json", &text) {
         props.on_done.emit("The browser could not save the file.");
     }
 }
 
 fn save_version(props: &RowProps) {
-    let LibraryEntry { id, text, .. } = &props.entry;
+    let LibraryEntry { id, text, .. } = &current_entry(props);
     props.on_done.emit(match with_library(|library| library.save_version(id, text, now())) {
         Ok(()) => "Version saved.",
         Err(_) if storage::needs_permission() => "First select “Save in this browser”.",
@@ -189,22 +195,30 @@ fn save_copy(props: &RowProps) {
     props.dispatch.emit(keep_copy());
 }
 
+/// The entry as it is stored now. Another tab may have changed it since the list was read.
+fn current_entry(props: &RowProps) -> LibraryEntry {
+    let mut entries = with_library(|library| library.list()).into_iter();
+    entries.find(|entry| entry.item == props.entry.item).unwrap_or_else(|| props.entry.clone())
+}
+
+/// The same for its plan. `None` if another tab has deleted it.
 fn current_plan(props: &RowProps) -> Option<Rc<Plan>> {
     match &props.role {
         Role::Open { plan, .. } => Some(plan.0.clone()),
-        _ => document::decode(&props.entry.text).ok().map(Rc::new),
+        _ => with_library(|library| library.current_plan(&props.entry.id)).map(Rc::new),
     }
 }
 
 /// Renames the saved plan, and its copy in this tab. Returns the message for the user.
 fn rename(props: &RowProps, name: &str) -> &'static str {
     let Some(plan) = current_plan(props) else {
-        return "The plan could not be read.";
+        return "The plan is no longer in this browser.";
     };
     let (id, mut renamed) = (&props.entry.id, Plan::clone(&plan));
     if name.is_empty() || Edit::Text(Field::Name, name.to_owned()).apply(&mut renamed).is_err() {
         return "The plan cannot have this name.";
     }
+    record_entries(&plan, &mut renamed);
     with_library(|library| library.rename(id, &plan, &renamed, now()));
     props.dispatch.emit(Action::Merge(id.clone(), Rc::new(renamed)));
     if storage::flush().is_ok() { "Renamed." } else { "The browser could not save the new name." }

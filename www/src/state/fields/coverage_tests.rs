@@ -232,6 +232,9 @@ fn every_field_of_a_document_can_be_edited() {
     // The import dialog sets the readings, and the sizing its options.
     schema_paths
         .retain(|field| !field.starts_with("readAs") && !field.starts_with("sizingOptions"));
+    // The client report sets these, and a rename records the name of the import.
+    let others = ["decision", "report", "importedName"];
+    schema_paths.retain(|field| !others.iter().any(|start| field.starts_with(start)));
     schema_paths.insert("importNotes[].result".to_owned());
     // Detect a schema that could not be parsed or traversed.
     assert!(schema_paths.len() > 80, "only {} fields found", schema_paths.len());

@@ -137,7 +137,6 @@ impl Model {
                 let renamed = Plan { name, ..Plan::clone(self.plan()) };
                 self.document.history.apply_remote_edit(Rc::new(renamed));
             }
-            self.document.previous = self.own_document().map(|document| document.id.clone());
             self.document.origin = Origin::Own;
             (self.document.loaded, self.document.link, self.document.newer) = (None, None, None);
         }
@@ -152,10 +151,8 @@ impl Model {
 
     /// Undoes the opening of a plan. The plan stays saved.
     pub(super) fn return_to_previous(&mut self) {
-        let (current_id, previous) = (self.document.id.clone(), self.document.previous.clone());
-        let was_blank = !self.has_cluster();
+        let (previous, was_blank) = (self.document.previous.clone(), !self.has_cluster());
         if previous.is_some_and(|id| self.switch_to(&id)) {
-            self.document.next = Some(current_id);
             // Without a cluster, this view would show an example that the user has never opened.
             if was_blank || !self.has_cluster() && self.route().needs_cluster {
                 self.view_state = ViewState::default();
@@ -187,7 +184,7 @@ impl Model {
         self.other_documents.retain(|document| !is_deleted(document));
         let others = self.other_documents.iter_mut().map(Rc::make_mut);
         for document in others.chain([&mut self.document]) {
-            for other in [&mut document.newer, &mut document.previous, &mut document.next] {
+            for other in [&mut document.newer, &mut document.previous] {
                 other.take_if(|other| is_part_of(other, id));
             }
         }

@@ -11,7 +11,12 @@ use crate::state::{Document, FleetState};
 
 impl Model {
     pub(super) fn reduce_fleet(&mut self, action: FleetAction) {
-        match (action, &mut self.clusters) {
+        let is_result = matches!(
+            action,
+            FleetAction::Rated(..) | FleetAction::Advised(..) | FleetAction::Described(..)
+        );
+        let is_alone = is_result && self.reports_open_plan();
+        match (action, if is_alone { &mut self.alone } else { &mut self.clusters }) {
             (FleetAction::Add(added), Some(clusters)) => {
                 clusters.append(added);
                 self.navigate(self.view_state.with_view("clusters"));
@@ -23,6 +28,10 @@ impl Model {
             (FleetAction::Reloaded(stored), Some(clusters)) if stored.id == clusters.id => {
                 for (entry, stored) in clusters.entries.iter_mut().zip(&stored.entries) {
                     Rc::make_mut(entry).set_imported(stored.imported.clone());
+                }
+                if stored.entries.len() < clusters.loaded_count {
+                    // The other tab has undone the update that added them.
+                    clusters.entries.truncate(stored.entries.len());
                 }
                 let existing_count = clusters.entries.len();
                 clusters.entries.extend(stored.entries.into_iter().skip(existing_count));
@@ -65,9 +74,8 @@ impl Model {
                 }
             }
             (FleetAction::Table(patch), Some(clusters)) => patch.apply(&mut clusters.table),
-            (FleetAction::EditReport(patch), Some(clusters)) => {
-                patch.apply(&mut clusters.report_settings)
-            }
+            (FleetAction::EditReport(patch), _) => self.edit_report(&patch),
+            (FleetAction::Decide(index, patch), _) => self.decide(index, &patch),
             (FleetAction::Report(report), Some(clusters)) => clusters.report_settings = report,
             _ => {}
         }
@@ -83,6 +91,7 @@ impl Model {
         }
         self.clusters = Some(clusters);
         self.address_warning = None;
+        self.adopt_decisions();
     }
 
     /// Creates a document for the cluster with this ID in the open fleet.
@@ -222,7 +231,7 @@ mod tests {
         model.apply(Action::open(example::plan(), "the example"));
         assess(&mut model);
         assert!(model.answers().is_some());
-        model.apply(Action::Undo);
+        model.apply(Action::UndoNotice);
         assess(&mut model);
         assert!(model.answers().is_none());
     }

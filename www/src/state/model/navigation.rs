@@ -1,10 +1,14 @@
 //! Handles navigation by URL, and remembers the last inputs of each view.
 
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
 use super::Model;
 use crate::state::place::Place;
 use crate::state::{AddressWarning, Document, Origin, ViewState, ViewSubject, Visit};
+
+/// The view “Host down or drained”.
+const INCIDENT: &str = "down";
 
 impl Model {
     /// The plan and fleet IDs to put in the URL.
@@ -97,21 +101,27 @@ impl Model {
 
     /// Restores the last inputs of a view that was opened without any, and otherwise records them.
     pub(super) fn sync_view_inputs(&mut self, before: &Model) {
-        // The inputs of “Host down or drained” describe one incident, so they are not remembered.
-        if self.is_unknown_address() || self.view_state.view == "down" {
+        if self.is_unknown_address() {
             return;
         }
+        // The inputs of an incident return only with its hosts, and only the latest one is kept.
+        let is_incident = self.view_state.view == INCIDENT;
+        let may_restore = !is_incident
+            || before.view_state.view != INCIDENT
+                && before.view_state.failed == self.view_state.failed;
         let key = self.inputs_key();
         let last_params = self.last_inputs.iter().find(|(entry_key, _)| *entry_key == key);
         let last_params = last_params.map_or(&[][..], |(_, params)| params);
         if last_params == self.view_state.params {
             return;
         }
-        if self.view_state.params.is_empty() && key != before.inputs_key() {
+        if self.view_state.params.is_empty() && may_restore && key != before.inputs_key() {
             self.view_state.params = last_params.to_vec();
         } else {
             let inputs = Rc::make_mut(&mut self.last_inputs);
-            inputs.retain(|(entry_key, _)| *entry_key != key);
+            inputs.retain(|(other, _)| {
+                *other != key && !(is_incident && other.starts_with(INCIDENT))
+            });
             inputs.push((key, self.view_state.params.clone()));
         }
     }
@@ -130,6 +140,13 @@ impl Model {
         let is_saved = matches!(self.document.origin, Origin::Own | Origin::Shared);
         let plan = if is_saved { &self.document.id } else { "" };
         let fleet = self.clusters.as_ref().map_or("", |fleet| &fleet.id);
+        if view == INCIDENT {
+            // Its inputs refer to hosts and VMs by their numbers.
+            let (mut rows, own) = (DefaultHasher::new(), self.plan());
+            own.hosts.iter().for_each(|host| (&host.name, host.count).hash(&mut rows));
+            own.vms.iter().for_each(|vm| (&vm.name, vm.count).hash(&mut rows));
+            return format!("{view} {plan} {:?} {}", self.view_state.failed, rows.finish());
+        }
         format!("{view} {plan} {fleet}")
     }
 }

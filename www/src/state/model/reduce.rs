@@ -47,7 +47,7 @@ impl Reducible for Model {
         // A change other than typing overrides the draft text in the inputs.
         let discards_drafts = match &action {
             Action::Edit(edit) => edit.typed_field().is_none(),
-            Action::Undo | Action::Redo => true,
+            Action::Undo | Action::UndoNotice | Action::Redo => true,
             Action::Merge(id, _) => *id == self.document.id,
             _ => false,
         };
@@ -76,6 +76,7 @@ impl Reducible for Model {
             Action::EndTyping => model.end_typing(),
             Action::RevertKeystrokes => model.revert_typing(Edit::KEYSTROKE_FIELD),
             Action::Undo => model.undo(),
+            Action::UndoNotice => model.undo_notice(),
             Action::Redo => model.redo(),
             Action::Open(plan, notice) => {
                 model.open(plan);
@@ -163,6 +164,7 @@ impl Reducible for Model {
         model.reveal_example();
         model.expire_form_draft();
         model.sync_fleet();
+        model.sync_alone();
         model.sync_view_inputs(&self);
         Rc::new(model)
     }

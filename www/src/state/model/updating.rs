@@ -11,7 +11,17 @@ use crate::requests::update::ClusterUpdate;
 use crate::shared::Shared;
 use crate::state::place::{Id, split_cluster_id};
 use crate::state::update::{PendingUpdate, UPDATE_ROUTE, UpdateInput};
-use crate::state::{Document, Edit, FleetAction, Notice, NoticeButton, Origin, ViewState};
+use crate::state::{
+    Document, Edit, FleetAction, FleetState, Notice, NoticeButton, Origin, ViewState,
+};
+
+/// What it takes to undo an update of several clusters.
+#[derive(Debug)]
+pub(super) struct BeforeUpdate {
+    fleet: Option<FleetState>,
+    /// The plans in which the update is an undo step.
+    changed: Vec<Id>,
+}
 
 impl Model {
     /// The ID and the plan of the user's clusters in this tab, the most recently shown first.
@@ -60,7 +70,7 @@ impl Model {
                 "The plan has changed in the meantime. Open the file or the link again.",
             ));
         }
-        let fleet_before = self.clusters.clone();
+        let (fleet_before, mut changed) = (self.clusters.clone(), Vec::new());
         let fleet = self.clusters.as_ref().filter(|_| pending.has_merger());
         let merged_fleet = fleet.map(|fleet| pending.merged_fleet(fleet));
         // The cluster that the input describes comes last, so that it stays open.
@@ -71,6 +81,7 @@ impl Model {
                 cluster.ids().filter(|id| merged_fleet.is_none() || split_cluster_id(id).is_none())
             {
                 self.replace_plan(id.as_str().into(), cluster);
+                changed.extend((*self.plan() != cluster.before.0).then(|| id.as_str().into()));
             }
         }
         self.epoch += 1;
@@ -85,27 +96,44 @@ impl Model {
             }
         }
         self.sync_fleet();
-        if let Some((before, fleet)) = fleet_before.zip(self.clusters.as_mut()) {
-            pending.record_source(&before, fleet);
+        if let Some((before, fleet)) = fleet_before.as_ref().zip(self.clusters.as_mut()) {
+            pending.record_source(before, fleet);
         }
         let shows_fleet = matches!(pending.input, UpdateInput::Fleet(_))
             || clusters.iter().any(|cluster| cluster.member.is_none());
-        let (view, notice) = match &self.clusters {
-            Some(_) if shows_fleet => (
-                "clusters",
-                Notice::note(format!(
-                    "Updated {}.",
-                    counted(clusters.len() as u64, "cluster", "clusters")
-                )),
-            ),
-            _ => (
-                "overview",
-                Notice::note(format!("Updated the plan from {}.", pending.source_name))
-                    .with_button(NoticeButton::Undo),
-            ),
+        let (view, subject) = match &self.clusters {
+            Some(_) if shows_fleet => {
+                ("clusters", counted(clusters.len() as u64, "cluster", "clusters"))
+            }
+            _ => ("overview", format!("the plan from {}", pending.source_name)),
         };
         self.navigate(ViewState::default().with_view(view));
-        self.notify(notice);
+        self.notify(Notice::note(format!("Updated {subject}.")).with_button(NoticeButton::Undo));
+        if view == "clusters" {
+            self.before_update = Some(Rc::new(BeforeUpdate { fleet: fleet_before, changed }));
+        }
+    }
+
+    /// Undoes the update in each plan, and restores the fleet. A fleet that it has made stays saved.
+    pub(super) fn undo_update(&mut self, before: &BeforeUpdate) {
+        for id in &before.changed {
+            if let Some(document) = self.document_mut(id) {
+                document.history.undo();
+            }
+        }
+        let (Some(now), Some(fleet)) = (self.clusters.take(), before.fleet.clone()) else {
+            self.close();
+            before.changed.last().map(|id| self.switch_to(id));
+            return self.navigate(ViewState::default());
+        };
+        let is_same = now.id == fleet.id;
+        self.set_fleet(FleetState {
+            // Both make the stored fleet follow.
+            update_count: if is_same { now.update_count + 1 } else { 0 },
+            loaded_count: fleet.entries.len(),
+            ..fleet
+        });
+        self.refresh_messages();
     }
 
     fn replace_plan(&mut self, id: Id, cluster: &ClusterUpdate) {

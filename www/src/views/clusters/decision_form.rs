@@ -1,16 +1,18 @@
 //! The inputs for the decisions of a client report, and its shopping list.
 
+use headroom_document::plans::decided_cluster;
+use headroom_model::model::Decision as Stored;
 use headroom_model::units::{Money, count};
 use headroom_output::export::csv;
 use headroom_text::report::shopping::{HEADERS, Item, ShoppingList};
 use yew::prelude::*;
 
-use super::chosen::{Choice, Decision};
+use super::chosen::{Choice, Decision, Offer};
 use super::downloads;
 use crate::kit::inputs::{FormErrors, TextInput};
 use crate::kit::{patches, sends};
-use crate::report::decisions::{self, CHOICE, NOTE, PRICE, Settings};
-use crate::state::{Action, FleetAction, FleetState};
+use crate::report::decisions::{self, PRICE, Settings};
+use crate::state::{Action, FleetAction, FleetState, Patch};
 use crate::views::sizing::{Column, select};
 
 /// Returns a callback that applies `change` to the report's settings.
@@ -26,6 +28,69 @@ pub fn setter(dispatch: &Callback<Action>, key: String) -> Callback<String> {
     edit(dispatch, move |settings, text| decisions::set(settings, &key, text))
 }
 
+/// The action that changes the decision for a cluster.
+fn decide(index: usize, change: impl Fn(&mut Stored) + 'static) -> Action {
+    Action::Fleet(FleetAction::Decide(index, Patch::new(change)))
+}
+
+/// One action that stands for several.
+fn together(actions: impl Iterator<Item = Action>) -> Action {
+    let actions = Vec::from_iter(actions);
+    Action::derive(move |_| actions.clone())
+}
+
+/// The action that saves the identities of the choices that lack one, if there are any.
+pub fn add_identities(all: &[Decision]) -> Option<Action> {
+    let lacking = || all.iter().filter(|decision| decision.lacks_identity());
+    lacking().next()?;
+    Some(together(lacking().filter_map(|own| Some(decide(own.index, own.offer()?.saver())))))
+}
+
+/// The action that chooses an offer. The first choice of a merge includes its clusters without a choice.
+fn choose(decision: &Decision, offer: &Offer, all: &[Decision]) -> Action {
+    let is_same = |other: &&Offer| other.merge().is_some() && other.merge() == offer.merge();
+    let is_first = !all.iter().filter_map(Decision::offer).any(|other| is_same(&other));
+    let others = all
+        .iter()
+        .filter(|other| is_first && other.is_open())
+        .filter_map(|other| Some(decide(other.index, other.offered.iter().find(is_same)?.saver())));
+    together(others.chain([decide(decision.index, offer.saver())]))
+}
+
+/// The menu with the choices of a cluster.
+fn menu(id: &str, decision: &Decision, all: &[Decision], dispatch: &Callback<Action>) -> Html {
+    // The first entry saves no choice, so it follows the recommendation.
+    let default = match decision.offered[0].choice {
+        Choice::Fix(_, step) => format!("As recommended: {}", step.title),
+        _ => "No decision".to_owned(),
+    };
+    let clear = decide(decision.index, |stored| (stored.choice, stored.title) = Default::default());
+    let mut entries = vec![(String::new(), default, clear)];
+    entries.extend(
+        decision
+            .offered
+            .iter()
+            .map(|offer| (offer.title.clone(), offer.choice.label(), choose(decision, offer, all))),
+    );
+    let value = match decision.offer() {
+        Some(offer) => offer.title.clone(),
+        None if decision.is_open() => String::new(),
+        None => "outdated".to_owned(),
+    };
+    let actions = entries.clone();
+    let onchange = dispatch.filter_reform(move |chosen: String| {
+        actions.iter().find(|(key, ..)| *key == chosen).map(|(.., action)| action.clone())
+    });
+    select(
+        id,
+        (&format!("Decision for {}", decision.entry.name), "hidden"),
+        entries.iter().map(|(key, label, _)| (key.as_str(), label.as_str())),
+        &value,
+        &Callback::from(move |key| _ = onchange.emit(key)),
+        &FormErrors::default(),
+    )
+}
+
 /// A row for each cluster, with its choice and its note.
 pub fn table(
     fleet: &FleetState,
@@ -33,36 +98,24 @@ pub fn table(
     options: &[Column],
     dispatch: &Callback<Action>,
 ) -> Html {
-    let errors = FormErrors::default();
     let row = |(number, decision): (usize, &Decision)| {
-        let name = &decision.entry.name;
-        let mut labels = Vec::from_iter(
-            decision.offered.iter().map(|(key, choice)| (key.as_str(), choice.label())),
-        );
-        // The first choice is the default, and is not saved. So it follows the recommendation.
-        let default = match decision.offered[0].1 {
-            Choice::Fix(_, step) => format!("As recommended: {}", step.title),
-            _ => "No decision".to_owned(),
-        };
-        labels.insert(0, ("", default));
-        let chosen = decision.choice.filter(|_| decision.is_explicit).map(Choice::label);
-        let value = labels
-            .iter()
-            .find(|(_, label)| Some(label) == chosen.as_ref())
-            .map_or("", |(key, _)| key);
-        let value = decision.outdated.unwrap_or(value);
-        let choices = labels.iter().map(|(key, label)| (*key, label.as_str()));
+        let (name, index) = (&decision.entry.name, decision.index);
         let (id, label) = (format!("decision-note-{number}"), format!("Note for {name}"));
-        let note =
-            TextInput::new(&id, &label, decision.note, setter(dispatch, [NOTE, name].concat()));
+        let oninput = dispatch
+            .reform(move |note: String| decide(index, move |stored| stored.note.clone_from(&note)));
+        let note = TextInput::new(&id, &label, decision.note, oninput);
         html! {
             <tr key={number}>
                 <th scope="row">{ name }</th>
-                <td>
-                    { select(&format!("decision-{number}"), (&format!("Decision for {name}"), "hidden"), choices, value, &setter(dispatch, [CHOICE, name].concat()), &errors) }
-                    if let Some(text) = decision.outdated_sentence() { <small class="error">{ text }</small> }
-                </td>
-                <td>{ note.for_text().placeholder("Note").in_row(&errors) }</td>
+                if decision.entry.plan.is_some() {
+                    <td>
+                        { menu(&format!("decision-{number}"), decision, all, dispatch) }
+                        if let Some(text) = decision.outdated_sentence() { <small class="error">{ text }</small> }
+                    </td>
+                    <td>{ note.for_text().placeholder("Note").in_row(&FormErrors::default()) }</td>
+                } else {
+                    <td colspan="2" class="soft">{ "The cluster could not be imported." }</td>
+                }
             </tr>
         }
     };
@@ -83,26 +136,23 @@ pub fn table(
 /// A button that chooses an option for all its clusters, if it has several.
 fn choose_for_all(option: &Column, all: &[Decision], dispatch: &Callback<Action>) -> Option<Html> {
     let is_this = |choice: &Choice| matches!(choice, Choice::Option(column, _) if column.position == option.position);
-    let pairs = Vec::from_iter(all.iter().filter_map(|decision| {
-        let (key, _) = decision.offered.iter().find(|(_, choice)| is_this(choice))?;
-        Some(([CHOICE, &decision.entry.name].concat(), key.clone()))
+    let actions = Vec::from_iter(all.iter().filter_map(|decision| {
+        let offer = decision.offered.iter().find(|offer| is_this(&offer.choice))?;
+        Some(decide(decision.index, offer.saver()))
     }));
-    pairs.get(1)?;
-    let label = format!("Choose {} for its {} clusters", option.name, pairs.len());
-    let onclick = edit(dispatch, move |settings, _: MouseEvent| {
-        pairs.iter().for_each(|(key, choice)| decisions::set(settings, key, choice.clone()));
-    });
+    actions.get(1)?;
+    let label = format!("Choose {} for its {} clusters", option.name, actions.len());
+    let onclick = sends(dispatch, together(actions.into_iter()));
     Some(html! { <button type="button" class="plain" {onclick}>{ label }</button> })
 }
 
-/// The choices and notes for clusters that the fleet no longer has.
+/// The choices and notes that release 0.9.0 saved for clusters that have no plan in the fleet.
 fn orphans(fleet: &FleetState, dispatch: &Callback<Action>) -> Html {
     let orphan = |(key, text): &(String, String)| {
-        let name = decisions::cluster_of(key)
-            .filter(|name| fleet.entries.iter().all(|entry| entry.name != *name))?;
+        let name = decided_cluster(key)?;
         Some(html! {
             <p class="error">
-                { format!("“{text}” no longer applies, because there is no cluster named {name}. ") }
+                { format!("“{text}” no longer applies, because there is no plan named {name}. ") }
                 <button type="button" class="plain" onclick={sends(&setter(dispatch, key.clone()), String::new())}>{ "Remove" }</button>
             </p>
         })
@@ -143,10 +193,15 @@ pub fn shopping_list(
         }
     };
     let (rows, notify) = (list.cells(Money::plain), dispatch.clone());
+    let remark = (!caveats.is_empty()).then(|| {
+        let mut cells = HEADERS.map(|_| String::new());
+        (cells[0], cells[1]) = ("Note".to_owned(), caveats.to_owned());
+        cells
+    });
     let save = move |_| {
         downloads::save(
             ("shopping-list.csv", "text/csv"),
-            Some(csv(HEADERS, rows.iter().cloned())),
+            Some(csv(HEADERS, rows.iter().chain(&remark).cloned())),
             &notify,
         )
     };

@@ -105,7 +105,7 @@ pub fn overview_table(decisions: &[Decision]) -> Table {
             Some(recovery) => recovery.condition_sentence(),
             None => (!row.is_answered()).then(|| rating.headline.clone()),
         };
-        let step = match decision.choice.filter(|_| decision.is_explicit) {
+        let step = match decision.explicit() {
             Some(choice) => vec![format!("Decision: {}", choice.sentences())],
             None => remark.into_iter().chain([format!("{}.", next_step(entry)?)]).collect(),
         };
@@ -198,8 +198,10 @@ pub fn purchase_caveats(decisions: &[Decision]) -> String {
                 && part.row.status.is_none_or(|status| status <= SummaryStatus::Unconfirmed)
         }
         Some(Choice::NoChange) => false,
+        None if decision.outdated.is_some() => false,
         None => decision.entry.status().is_none() || decision.entry.needs_fix(),
     });
+    let outdated = names(|decision| decision.outdated.is_some());
     let accepted = names(|decision| {
         matches!(decision.choice, Some(Choice::NoChange)) && decision.entry.needs_fix()
     });
@@ -218,6 +220,7 @@ pub fn purchase_caveats(decisions: &[Decision]) -> String {
     let has_option =
         decisions.iter().any(|decision| matches!(decision.choice, Some(Choice::Option(..))));
     let sentences = [
+        outdated.map(|names| format!("The decision for {names} no longer applies, so nothing is listed in its place.")),
         has_option.then(|| "Existing shared storage is reused unless new storage is listed. Licenses are listed only if they have a price.".to_owned()),
         awaited.map(|names| format!("A new inventory export must confirm the advice for {names}, so the total may be higher.")),
         unresolved.map(|names| format!("No complete fix is confirmed for {names}, so the total may be higher.")),

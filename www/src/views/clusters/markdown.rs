@@ -22,7 +22,9 @@ pub fn render(clusters: &FleetState) -> Option<String> {
     let summary = [table.headline].into_iter().chain(date).chain(changes).map(Block::Note);
     // The replacement options are calculated only for the client report.
     let mut decisions = chosen::all(clusters, &[]);
-    decisions.iter_mut().for_each(|decision| decision.outdated = None);
+    for decision in &mut decisions {
+        decision.outdated.take_if(|stored| stored.choice.starts_with(chosen::OPTION));
+    }
     let list = chosen::shopping_list(clusters, &decisions);
     let purchases = format!("{} {}", list.summary(), findings::purchase_caveats(&decisions));
     let rows = list.cells(|amount| amount.to_string()).into_iter().map(Vec::from);

@@ -31,7 +31,8 @@ use crate::routes::CLIENT_REPORT;
 use crate::state::fleet::table::TableState;
 use crate::state::{Action, FleetAction, Patch, ViewState};
 
-pub use report::{open as open_client_report, title as report_title};
+pub use chosen::lapse_sentence;
+pub use report::{open as open_client_report, report as client_report, title as report_title};
 
 /// Renders the fleet (all imported clusters), or its client report if the URL selects that.
 pub fn clusters(page: Page<'_>) -> Html {

@@ -2,7 +2,6 @@
 //! and the shopping list.
 
 use headroom_model::base::words::counted;
-use headroom_model::model::Plan;
 use yew::prelude::*;
 
 use super::chosen::{self, Choice, Decision};
@@ -13,10 +12,9 @@ use crate::kit::table::{DataTable, PrintMode};
 use crate::kit::{Card, sends, status_pill};
 use crate::page::Page;
 use crate::report::decisions;
-use crate::requests::fleet::{Export, Member};
-use crate::routes::CLIENT_REPORT;
+use crate::routes::{CLIENT_REPORT, CLUSTER_DECISION};
 use crate::shared::{Shared, ShownPlan};
-use crate::state::{Action, FleetAction, FleetState, ViewState};
+use crate::state::{Action, FleetState, ViewState};
 use crate::views::cluster_page::{advice_card, cluster_page};
 use crate::views::fixes::{BestFix, best_fix};
 use crate::views::report_layout::{
@@ -33,27 +31,15 @@ const DEFAULT_TITLE: &str = "Failover capacity report";
 
 /// The report with its controls.
 pub fn report(page: Page<'_>, clusters: &FleetState) -> Html {
-    html! { <Report clusters={clusters.clone()} inventory={Inventory::new(page.model)} dispatch={page.dispatch.clone()} /> }
+    html! { <Report clusters={clusters.clone()} is_alone={page.model.reports_open_plan()} inventory={Inventory::new(page.model)} dispatch={page.dispatch.clone()} /> }
 }
 
-/// An action that shows the report with the open cluster. One that is in no fleet is copied into a new one.
+/// An action that shows the report with the open cluster, and with its fleet if it is in one.
 pub fn open() -> Action {
     Action::derive(|model| {
-        let plan = model.plan();
-        let mut entries = model.clusters.iter().flat_map(|fleet| &fleet.entries);
-        let import = (!entries.any(|entry| entry.plan.as_ref() == Some(plan))).then(|| {
-            let export =
-                Export { members: vec![Member::new(Plan::clone(plan), &[])], ..Export::default() };
-            Action::Fleet(FleetAction::Import(FleetState::new(
-                export,
-                &format!("“{}”", plan.name),
-                None,
-            )))
-        });
-        import
-            .into_iter()
-            .chain([Action::Navigate(ViewState::default().with_view(CLIENT_REPORT))])
-            .collect()
+        let is_in_fleet = model.clusters.iter().any(|fleet| fleet.open_index.is_some());
+        let view = if is_in_fleet { CLIENT_REPORT } else { CLUSTER_DECISION };
+        vec![Action::Navigate(ViewState::default().with_view(view))]
     })
 }
 
@@ -73,6 +59,8 @@ fn setting<'a>(clusters: &'a FleetState, name: &str) -> &'a str {
 #[derive(Properties, PartialEq)]
 struct ReportProps {
     clusters: FleetState,
+    /// Whether the only cluster is the open plan, which is in no fleet.
+    is_alone: bool,
     inventory: Inventory,
     dispatch: Callback<Action>,
 }
@@ -93,19 +81,32 @@ fn Report(props: &ReportProps) -> Html {
         + undescribed
         + clusters.plans_awaiting_advice().len()
         + options.iter().filter(|option| option.is_pending()).count();
-    let decisions = chosen::all(clusters, &options);
+    let mut decisions = chosen::all(clusters, &options);
+    let merges = chosen::partial_merges(&decisions, &options)
+        .filter_map(|(column, numbers)| column.narrowed(&saved, numbers, &props.inventory));
+    let (merges, merge_jobs) = sizing::use_results(merges.collect());
+    chosen::narrow(&mut decisions, &merges);
+    let has_choices = pending == 0;
+    let pending = pending + merges.iter().filter(|merge| merge.is_pending()).count();
+    let (identities, dispatch) =
+        (decision_form::add_identities(&decisions), props.dispatch.clone());
+    use_effect_with(has_choices && identities.is_some(), move |is_due| {
+        identities.filter(|_| *is_due).into_iter().for_each(|action| dispatch.emit(action));
+    });
     html! {
         <>
             { toolbar(props, pending > 0) }
+            // A choice looks outdated until its option has a result.
+            if has_choices {
+                { decision_form::table(clusters, &decisions, &options, &props.dispatch) }
+            }
             if pending > 0 {
                 <p class="state soft" role="status">{ format!("Calculating… {} left", counted(pending as u64, "result", "results")) }</p>
-            }
-            // A choice looks outdated until its option has a result.
-            if pending == 0 {
-                { decision_form::table(clusters, &decisions, &options, &props.dispatch) }
+            } else {
                 <ContextProvider<PrintMode> context={PrintMode::Printing}>{ document(props, &options, &decisions) }</ContextProvider<PrintMode>>
             }
-            { jobs }
+            <>{ jobs }</>
+            <>{ merge_jobs }</>
         </>
     }
 }
@@ -128,14 +129,20 @@ fn toolbar(props: &ReportProps, is_pending: bool) -> Html {
         &decision_form::setter(&props.dispatch, APPENDIX_KEY.to_owned()),
         if has_appendix { "" } else { "yes" }.to_owned(),
     );
+    let view = |key| ViewState::default().with_view(key);
+    let (options, back, back_label) = if props.is_alone {
+        (view("size"), view("short"), "Back to the report")
+    } else {
+        (sizing::fleet_view_state(), view("clusters"), "Back to the table")
+    };
     html! {
         <div class="report-tools no-print">
             <h1>{ "Client report" }</h1>
             <div class="entries">{ input(TITLE_KEY, "Title", DEFAULT_TITLE) }{ input(AUTHOR_KEY, "Author", "Optional") }</div>
             <div class="inline">
                 <PrintButton disabled={is_pending} />
-                <button type="button" onclick={navigate(sizing::fleet_view_state())}>{ "Edit the replacement options" }</button>
-                <button type="button" onclick={navigate(ViewState::default().with_view("clusters"))}>{ "Back to the table" }</button>
+                <button type="button" onclick={navigate(options)}>{ "Edit the replacement options" }</button>
+                <button type="button" onclick={navigate(back)}>{ back_label }</button>
                 { include_checkbox("Technical appendices", has_appendix, toggle) }
             </div>
         </div>
@@ -198,17 +205,20 @@ fn cluster_card(decision: &Decision) -> Option<Html> {
     let entry = decision.entry;
     let (plan, answers) = (entry.plan.as_ref()?, entry.answers.as_ref()?);
     let summary = &answers.verdict.summary;
-    let choice = decision.choice.filter(|_| decision.is_explicit).map(Choice::sentences);
+    let choice = decision.explicit().map(Choice::sentences);
     let note = Some(decision.note.trim()).filter(|note| !note.is_empty());
     let decided = html! {
         <>
             if let Some(choice) = &choice { <p class="decision"><b>{ "Decision: " }</b>{ choice }</p> }
+            if let Some(text) = decision.outdated_sentence() { <p class="decision">{ text }</p> }
             if let Some(note) = note { <p class="decision"><b>{ "Note: " }</b>{ note }</p> }
         </>
     };
     let advice = match chosen::recommended_fix(entry) {
         // The purchases for today's platform would contradict the decision.
-        Some(next) if decision.fix().is_none() && !next.fixes.options[0].is_free => {
+        Some(next)
+            if choice.is_some() && decision.fix().is_none() && !next.fixes.options[0].is_free =>
+        {
             let steps = next.fixes.choices.iter().flat_map(|choices| choices.meanwhile.clone());
             advice_card(
                 html! { <>{ decided }{ meanwhile("What helps today", &Vec::from_iter(steps)) }</> },
@@ -217,7 +227,7 @@ fn cluster_card(decision: &Decision) -> Option<Html> {
         Some(next) => {
             let chosen = decision.fix().map_or(0, |(rank, _)| rank);
             let has_alternatives = next.fixes.choices.iter().any(|choices| choices.rows.len() > 1);
-            let recommended = decision.choice.filter(|_| has_alternatives && !decision.is_explicit);
+            let recommended = decision.choice.filter(|_| has_alternatives && decision.is_open());
             advice_card(html! {
                 <>
                     if let Some(fix) = recommended { <p class="decision"><b>{ "Recommended: " }</b>{ fix.sentences() }</p> }
@@ -229,7 +239,7 @@ fn cluster_card(decision: &Decision) -> Option<Html> {
         None if entry.needs_fix() => advice_card(html! {
             <>{ decided }<ContextProvider<ShownPlan> context={ShownPlan(plan.clone())}><BestFix status={summary.status} /></ContextProvider<ShownPlan>></>
         }),
-        None if choice.is_some() || note.is_some() => advice_card(decided),
+        None if !decision.is_open() || note.is_some() => advice_card(decided),
         None => Html::default(),
     };
     Some(html! {

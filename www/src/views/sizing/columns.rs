@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
+use headroom_analysis::sizing::MERGED;
 use headroom_model::base::words::list;
-use headroom_model::model::SizingInput;
+use headroom_model::model::{SizingInput, SizingOption};
 use headroom_text::report::sizing::options::today_title;
 use yew::prelude::*;
 
@@ -196,4 +197,21 @@ pub fn use_results(columns: Vec<Column>) -> (Vec<Column>, Html) {
         column.settled.clone_from(job);
     }
     (columns, jobs.into_iter().collect())
+}
+
+impl Column {
+    /// The merge of this column for only some of its clusters, by their numbers in the fleet.
+    pub fn narrowed(
+        &self,
+        saved: &[SizingOption],
+        numbers: Vec<usize>,
+        inventory: &Inventory,
+    ) -> Option<Column> {
+        let mut inputs = SizingInputs::from_saved(saved.get(self.position?)?, inventory).pop()?;
+        inputs.clusters = numbers;
+        inputs.set(SizingInput::Grouping, MERGED.to_owned());
+        let mut request = Column::for_options(&[inputs], inventory, false).pop()?.request;
+        request.iter_mut().for_each(|request| request.lists_items = true);
+        Some(Column { name: self.name.clone(), request, latest: None, settled: None, ..*self })
+    }
 }

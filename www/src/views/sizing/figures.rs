@@ -212,7 +212,7 @@ pub fn names_subject(columns: &[Column]) -> bool {
 
 fn subject(column: &Column, answer: &SizingAnswer) -> String {
     match column.request.as_ref().map(|request| &request.hosts) {
-        Ok(Hosts::New(_)) if !answer.separate.is_empty() => {
+        Ok(Hosts::New(_) | Hosts::Typed(..)) if !answer.separate.is_empty() => {
             format!("Each of the {} clusters on new hosts", answer.parts.len())
         }
         Ok(Hosts::New(_) | Hosts::Typed(..)) => capitalized(&column.scope(usize::MAX)),

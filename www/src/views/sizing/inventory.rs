@@ -8,8 +8,8 @@ use crate::shared::Shared;
 use crate::state::{Model, ViewSubject};
 use crate::views::start::vm_rows;
 
-/// The open cluster and the open fleet. The plans lack their saved options, so that an edit of one
-/// option leaves the requests of the others unchanged.
+/// The open cluster and the open fleet. The plans lack their saved options and their decisions, so that an
+/// edit of one leaves the requests of the others unchanged.
 #[derive(Clone, Default, PartialEq)]
 pub struct Inventory {
     /// The open plan, if the options are saved with it.
@@ -27,7 +27,7 @@ pub struct Inventory {
 impl Inventory {
     /// Collects the open clusters.
     pub fn new(model: &Model) -> Inventory {
-        let entries = model.clusters.iter().flat_map(|fleet| &fleet.entries);
+        let entries = model.reported_clusters().into_iter().flat_map(|fleet| &fleet.entries);
         let plans =
             (1..).zip(entries).filter_map(|(number, entry)| Some((number, entry.plan.as_ref()?)));
         let has_vms = model.has_cluster()
@@ -37,7 +37,9 @@ impl Inventory {
         let open = plans.clone().find(|(_, plan)| has_vms && Rc::ptr_eq(plan, model.plan()));
         let plans = plans.map(|(number, plan)| (number, without_options(plan)));
         Inventory {
-            owner: own.clone().filter(|_| model.subject() == ViewSubject::Plan),
+            owner: own
+                .clone()
+                .filter(|_| model.subject() == ViewSubject::Plan && !model.reports_open_plan()),
             cluster: own.filter(|_| has_vms),
             fleet: plans.clone().filter(|(_, plan)| !plan.vms.is_empty()).collect(),
             targets: plans.filter(|(_, plan)| !plan.hosts.is_empty()).collect(),
@@ -63,8 +65,10 @@ impl Inventory {
 
 fn without_options(plan: &Rc<Plan>) -> Shared<Plan> {
     let mut plan = plan.clone();
-    if !plan.sizing_options.is_empty() {
-        Rc::make_mut(&mut plan).sizing_options.clear();
+    if !plan.sizing_options.is_empty() || plan.has_decisions() {
+        let plan = Rc::make_mut(&mut plan);
+        plan.sizing_options.clear();
+        plan.clear_decisions();
     }
     Shared(plan)
 }

@@ -178,7 +178,11 @@ impl OptionInputs<'_> {
         let ids = [id::COUNT, id::MEMORY, id::CORES].map(|id| self.id(id));
         let count = TextInput::new(
             &ids[0],
-            "Count",
+            if self.inputs.keeps_separate(self.inventory) == Some(true) {
+                "Count each"
+            } else {
+                "Count"
+            },
             self.inputs.get(SizingInput::Count),
             self.setter(SizingInput::Count),
         );
@@ -196,7 +200,7 @@ impl OptionInputs<'_> {
 
     fn platform(&self) -> Html {
         let choices = platform_choices().map(|(key, facts)| (key, facts.choice_label()));
-        let onchange = self.edit(|inputs, key| inputs.platform = key);
+        let onchange = self.edit(SizingInputs::set_platform);
         select(
             &self.id(id::PLATFORMS),
             ("Platform", "hidden"),

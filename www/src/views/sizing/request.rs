@@ -368,6 +368,19 @@ impl SizingInputs {
         }
     }
 
+    /// Changes the platform. Another version of the same product starts with its core price.
+    pub fn set_platform(&mut self, key: String) {
+        let [old, new] =
+            [&self.platform, &key].map(|key| Platform::from_key(key).map(|facts| facts.id));
+        let price = self.core_price().to_owned();
+        self.platform = key;
+        if old.zip(new).is_some_and(|(old, new)| old.is_same_product(new))
+            && self.core_price().is_empty()
+        {
+            self.set_core_price(price);
+        }
+    }
+
     /// Changes an input.
     pub fn set(&mut self, input: SizingInput, text: String) {
         self.texts.insert(input, text);
@@ -434,11 +447,11 @@ impl SizingInputs {
     /// Whether the clusters stay separate. `None` if there is only one, or the hosts are those of one cluster.
     pub fn keeps_separate(&self, inventory: &Inventory) -> Option<bool> {
         let plans = self.plans(inventory);
-        (plans.len() > 1 && (self.is_sized() || self.hosts == HostSource::Same)).then(|| match self
-            .get(SizingInput::Grouping)
-        {
-            "" => differing_datacenters(plans.iter().map(|plan| &**plan)).is_some(),
-            key => key != MERGED,
+        (plans.len() > 1 && matches!(self.hosts, HostSource::New | HostSource::Same)).then(|| {
+            match self.get(SizingInput::Grouping) {
+                "" => differing_datacenters(plans.iter().map(|plan| &**plan)).is_some(),
+                key => key != MERGED,
+            }
         })
     }
 

@@ -90,8 +90,16 @@ fn open_buttons(column: &Column, dispatch: &Callback<Action>) -> Option<(String,
             _ if is_separate => format!("Open {}", plan.name),
             _ => format!("Open cluster {number}"),
         };
+        let name = match plans.len() {
+            _ if !column.is_named => plan.name.clone(),
+            1 => column.name.clone(),
+            _ => format!("{}: {}", column.name, plan.name),
+        };
         let plan = plan.clone();
-        let onclick = dispatch.reform(move |_| Action::open((*plan).clone(), "the option as a plan"));
+        let onclick = dispatch.reform(move |_| {
+            let name = crate::browser::storage::unused_name(&name);
+            Action::open(headroom_model::model::Plan { name, ..(*plan).clone() }, "the option as a plan")
+        });
         html! {
             <button type="button" class="plain" aria-label={format!("{label}: {}", column.name)} disabled={column.is_pending()} {onclick}>
                 { &label }

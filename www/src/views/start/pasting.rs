@@ -5,7 +5,7 @@
 use headroom_model::base::form_text::MemoryOwner;
 use headroom_model::base::size_table::{Role, SizeColumns, memory_unit, starts_with_digit};
 
-use super::row::{GPUS, Row};
+use super::row::{GPUS, REMOVED, Row};
 use crate::state::parse_cells;
 
 /// The columns of a [`Row`] before its GPUs.
@@ -43,9 +43,11 @@ pub struct Sizes {
 }
 
 impl Sizes {
-    /// Fills the rows from the cursor on, and adds those that are missing. The others stay.
+    /// Fills the visible rows from the cursor on, and adds those that are missing. The others stay.
     pub fn fill(&self, rows: &mut Vec<Row>, new_row: [&str; 4]) {
-        for (row, line) in (self.first_row..).zip(&self.lines) {
+        let removed = Vec::from_iter((0..rows.len()).filter(|row| rows[*row] == REMOVED));
+        let visible = (self.first_row..).filter(|row| !removed.contains(row));
+        for (row, line) in visible.zip(&self.lines) {
             while row >= rows.len() {
                 rows.push(new_row.map(str::to_owned));
             }
@@ -217,6 +219,15 @@ mod tests {
             let Some(Pasted::Sizes(sizes)) = pasted else { panic!("{text}") };
             assert_eq!(filled(&sizes), ["3 24 6 2"], "{text}");
         }
+    }
+
+    #[test]
+    fn a_paste_skips_removed_rows() {
+        let Some(Pasted::Sizes(sizes)) = read_vms((0, 0), "30\t8\t2\n6\t32\t4") else { panic!() };
+        let rows = [["20", "4", "2", ""], REMOVED, ["2", "64", "8", ""]];
+        let mut rows = rows.map(|row| row.map(str::to_owned)).to_vec();
+        sizes.fill(&mut rows, ["", "8", "2", ""]);
+        assert_eq!(rows, [["30", "8", "2", ""], REMOVED, ["6", "32", "4", ""]]);
     }
 
     #[test]

@@ -15,6 +15,9 @@ pub type Row = [String; 4];
 /// The column of the GPUs. A table shows it if some row has a text there, which may be a space.
 pub const GPUS: usize = 3;
 
+/// A removed row. It keeps its position, by which the others find their settings and hosts.
+pub const REMOVED: [&str; 4] = ["", " ", " ", ""];
+
 /// The row in an address, without empty GPUs.
 pub fn encode(row: &Row) -> String {
     let text = escape_row(row);

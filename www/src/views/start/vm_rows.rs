@@ -10,7 +10,7 @@ use headroom_model::units::Memory;
 use yew::prelude::*;
 
 use super::pasting::{self, Pasted, Shape};
-use super::row::{self, GPUS};
+use super::row::{self, GPUS, REMOVED};
 pub use super::row::{MAX_ROWS, Row};
 use crate::browser::clipboard::pasted_text;
 use crate::browser::dom::focus_soon;
@@ -43,9 +43,6 @@ pub const HOSTS: SizeTable = SizeTable {
     new_row: ["", "512", "32", ""],
     owner: MemoryOwner::Host,
 };
-
-/// A removed row. It keeps its position, by which the others find their settings and hosts.
-const REMOVED: [&str; 4] = ["", " ", " ", ""];
 
 /// The id for errors that concern the table as a whole.
 pub const TABLE_ID: &str = "vm-rows";
@@ -229,10 +226,11 @@ impl SizeTable {
         let add = onchange.reform(move |_: MouseEvent| {
             focus_soon(self.id(next_row, 0));
             Patch::new(move |rows: &mut Vec<Row>| {
-                let position = free_position(rows);
-                rows.resize(rows.len().max(position + 1), Row::default());
-                rows[position] = self.new_row.map(str::to_owned);
-                rows.truncate(MAX_ROWS);
+                if rows.iter().filter(|row| **row != REMOVED).count() < MAX_ROWS {
+                    let position = free_position(rows);
+                    rows.resize(rows.len().max(position + 1), Row::default());
+                    rows[position] = self.new_row.map(str::to_owned);
+                }
             })
         });
         let first = shown.first().copied().unwrap_or(0);

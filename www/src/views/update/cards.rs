@@ -12,8 +12,6 @@ use crate::shared::Shared;
 
 /// The rows that a list shows at first. Each click shows ten times as many.
 const INITIAL_ROWS: usize = 12;
-/// The warnings above the buttons. The list of changes has all overwritten values.
-const MAX_WARNINGS: usize = 3;
 
 /// Two versions of a plan.
 #[derive(Properties, PartialEq)]
@@ -23,6 +21,9 @@ pub struct UpdateCardsProps {
     /// The update between them. Without it, all differences are listed.
     #[prop_or_default]
     pub update: Option<Shared<Update>>,
+    /// The name of the cluster, if it is one of several.
+    #[prop_or_default]
+    pub name: Option<String>,
     #[prop_or_default]
     pub buttons: Html,
 }
@@ -35,14 +36,12 @@ pub fn UpdateCards(props: &UpdateCardsProps) -> Html {
     let effect = request.value.as_deref().filter(|_| !request.is_stale);
     let update = props.update.as_ref().or(effect.map(|effect| &effect.differences));
     let kept = update.map_or(&[][..], |update| &update.kept);
-    let replaced =
-        props.update.as_ref().map(|update| update.replaced_entries()).unwrap_or_default();
     let kept_count = kept.iter().map(|kept| kept.settings.len() as u64).sum();
     html! {
         <>
             <section class="card update-status">
+                if let Some(name) = &props.name { <p><b>{ name }</b>{ " after the update" }</p> }
                 <div aria-live="polite">{ effect.map_or_else(|| request.status_line(), status) }</div>
-                { for replaced.iter().take(MAX_WARNINGS).map(|warning| html! { <p class="tight">{ &warning.cause }</p> }) }
                 { props.buttons.clone() }
             </section>
             <div class={classes!((kept_count > 0).then_some("split"))}>

@@ -1,6 +1,7 @@
 //! The Update view: what an input changes, its effect, and the settings that stay.
 
 mod cards;
+mod losses;
 
 use std::rc::Rc;
 
@@ -23,6 +24,7 @@ use crate::state::place::split_cluster_id;
 use crate::state::update::{PendingUpdate, UpdateInput};
 use crate::state::{Action, FleetAction, Model, ViewState};
 pub use cards::UpdateCards;
+use losses::Losses;
 
 /// An earlier version of a fleet's cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -166,7 +168,11 @@ fn evidence(cluster: &ClusterUpdate) -> String {
     if let Some(omission) = cluster.omission.as_ref().filter(|_| !cluster.may_be_other_cluster()) {
         return format!("Is the export complete? {omission}");
     }
-    let question = if cluster.is_doubtful() { "Is this the same cluster? " } else { "" };
+    let question = match cluster.evidence {
+        _ if !cluster.is_doubtful() => "",
+        Some(evidence) if evidence.is_part() => "Is the export complete? ",
+        _ => "Is this the same cluster? ",
+    };
     cluster
         .evidence
         .map(|evidence| format!("{question}{}", evidence.sentence()))
@@ -277,15 +283,17 @@ fn PendingClusters(props: &PendingClustersProps) -> Html {
             </li>
         }
     };
+    let decision =
+        html! { <><Losses pending={props.pending.clone()} />{ props.buttons.clone() }</> };
     html! {
         <>
             if has_list {
+                <section class="card update-status">{ decision.clone() }</section>
                 <div class="card"><ul class="row-list update-clusters">{ for rows.iter().map(row) }</ul></div>
             }
             if let Some(shown) = shown {
-                <UpdateCards before={shown.before.clone()} after={Shared::new(shown.result.plan.clone())} update={shown.result.clone()} buttons={props.buttons.clone()} />
-            } else {
-                { props.buttons.clone() }
+                <UpdateCards before={shown.before.clone()} after={Shared::new(shown.result.plan.clone())} update={shown.result.clone()}
+                    name={has_list.then(|| name(shown))} buttons={if has_list { Html::default() } else { decision }} />
             }
         </>
     }

@@ -191,7 +191,9 @@ impl Action {
     /// [`Action::changes_to_store`]. `None` if the action has only unknowns.
     pub fn stored_plan(&self, before: &Plan) -> Option<Plan> {
         let changes = Some(self.changes_to_store()).filter(|changes| !changes.is_empty())?;
-        Some(EditedPlan::new(before.clone(), &changes).ok()?.finish())
+        let mut plan = EditedPlan::new(before.clone(), &changes).ok()?.finish();
+        headroom_model::update::groups::rejoin(&mut plan, before, before);
+        Some(plan)
     }
 
     /// The [`Action::stored_plan`] for the plan whose advice lists it.

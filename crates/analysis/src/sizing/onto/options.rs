@@ -33,6 +33,7 @@ pub(super) fn names_platform(request: &Request) -> bool {
 /// Sets the values that the request specifies, apart from the storage type and its protection.
 pub(super) fn apply(plan: &mut Plan, request: &Request) {
     plan.sizing_options.clear();
+    plan.clear_decisions();
     let (details, demand) = (request.given_hosts, demand_policy(&plan.policy, request));
     let has_drives = details.drives.is_some() && plan.storage_kind().is_on_hosts();
     if request.two_rooms {

@@ -14,16 +14,17 @@
 //!
 //! Invariant: the order by name is always simulated.
 
-use crate::scheduler::pacemaker::first_fit;
 use headroom_model::model::Scheduler;
 use headroom_solver::cluster::{Dimension, HostIndex};
 
 use super::runner::Runner;
 use super::starts::Starts;
 use super::{Engine, Judgment, SchedulerModel};
+use crate::scheduler::bound::Bound;
 use crate::scheduler::budget::Budget;
 use crate::scheduler::guarantee::{self, Guarantee};
 use crate::scheduler::layout::RestartBatch;
+use crate::scheduler::pacemaker::first_fit;
 use crate::scheduler::proxmox::Leveling;
 
 /// If every node keeps this percentage of the scale of a recovery free, one order suffices.
@@ -104,7 +105,12 @@ impl Engine<'_> {
         if is_covered {
             return Ok(());
         }
-        let orders = orders.ok_or(Judgment::Unproved)?;
+        let Some(orders) = orders else {
+            let clears = |bound: Option<Bound>| bound.is_some_and(|bound| bound.clears(failed));
+            let is_proved = self.cib.is_none()
+                && (clears(self.bound(failed.len())) || clears(self.peak_bound(failed.len())));
+            return if is_proved { Ok(()) } else { Err(Judgment::Unproved) };
+        };
         let is_settled =
             |model: &&SchedulerModel| matches!(model, SchedulerModel::SettledPacemaker(_));
         for model in self.models.iter().filter(|model| !is_settled(model)) {

@@ -26,7 +26,6 @@
 //! With sets of two, running VMs stay, and `balance_bound` applies. A node's count includes only the resources that are
 //! assigned so far, so its lead over another node is at most its number of VMs.
 
-use crate::scheduler::sum_test::common_divisor;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -37,6 +36,7 @@ use super::settings::Strategy;
 use crate::scheduler::balance_bound::BalanceBound;
 use crate::scheduler::bound::{Condition, sum_of_largest};
 use crate::scheduler::layout::Layout;
+use crate::scheduler::sum_test::common_divisor;
 
 /// The conditions that prove the recovery from a failure of up to `max_failed` hosts. `None` if no
 /// bound applies.

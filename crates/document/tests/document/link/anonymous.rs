@@ -31,6 +31,23 @@ fn removes_all_names_and_free_text() {
 }
 
 #[test]
+fn decisions_are_stored_and_hidden_with_their_plan() {
+    let mut plan = Plan::empty("", PlatformId::Proxmox);
+    plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("pve1", Memory::from_gib(64), 8) });
+    plan.vms.push(VmGroup::new("erp", Memory::from_gib(1), 1));
+    (plan.decision.title, plan.decision.note) = ("No change".to_owned(), "secret".to_owned());
+    plan.report.push(("author".to_owned(), "a=secret".to_owned()));
+    plan.imported_name = Some("secret".to_owned());
+
+    assert!(document::encode(&plan).contains(r#""version": 11"#));
+    assert_eq!(document::decode(&document::encode(&plan)).as_ref(), Ok(&plan));
+    assert_eq!(link::decode(&link::encode(&plan)).as_ref(), Ok(&plan));
+    let hidden = link::anonymized(&plan);
+    assert!(!document::encode(&hidden).contains("secret"));
+    assert_eq!(headroom_document::link::restore_names(&hidden, &plan), Some(plan));
+}
+
+#[test]
 fn sizing_options_are_stored_and_hidden_with_their_plan() {
     let mut plan = Plan::empty("", PlatformId::Proxmox);
     plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("pve1", Memory::from_gib(64), 8) });

@@ -17,8 +17,10 @@ pub(super) fn collect(test: &str, replies: &str) -> Plan {
     mock_pvesh(test).collect_plan(&script("proxmox-ve.sh"), &edits)
 }
 
+/// Whether the host may be drained and then stopped.
 pub(super) fn may_drain(plan: &Plan, host: &str) -> bool {
-    answer(plan, Change::Drain { host: host.to_owned() }).contains("Yes")
+    let answer = answer(plan, Change::Drain { host: host.to_owned() });
+    answer.starts_with("Yes") && !answer.contains("keep the drained hosts running")
 }
 
 /// The replies of three healthy nodes with two OSDs each.

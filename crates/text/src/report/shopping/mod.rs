@@ -2,6 +2,7 @@
 //!
 //! Invariant: every part is in one row. The memory of a new host is no memory upgrade.
 
+pub mod identity;
 mod items;
 
 use headroom_model::base::words::{counted, list};

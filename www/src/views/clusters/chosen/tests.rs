@@ -9,25 +9,22 @@ use test_support::clusters::seeds;
 use test_support::oracle::Random;
 use test_support::ordinary::plan_with_short_sum;
 
-use super::{NO_CHANGE, all, shopping_list};
-use crate::report::decisions::{self, CHOICE, NOTE, PRICE};
+use super::{Decision, all, lapse_sentence, recommended_fix, shopping_list};
+use crate::report::decisions::{self, PRICE};
 use crate::requests::fleet::{Export, FindNextStep, Member, RateCluster};
 use crate::requests::run_sync;
 use crate::shared::Shared;
 use crate::state::FleetState;
 use crate::state::fleet::FixSearch;
 
-fn assessed(plans: Vec<Plan>, report: decisions::Settings) -> FleetState {
+fn assessed(plans: Vec<Plan>) -> FleetState {
     let members = plans.into_iter().enumerate().map(|(index, plan)| {
         let name = format!("c{index}");
         let plan = Ok(Shared::new(Plan { name: name.clone(), ..plan }));
         Member { name, plan, warnings: Vec::new(), is_edited: false }
     });
-    let mut fleet = FleetState::new(
-        Export { members: members.collect(), report, ..Export::default() },
-        "",
-        None,
-    );
+    let mut fleet =
+        FleetState::new(Export { members: members.collect(), ..Export::default() }, "", None);
     fleet.id = "f".into();
     for entry in fleet.entries.iter_mut().map(Rc::make_mut) {
         let plan = entry.plan.clone().unwrap();
@@ -35,6 +32,13 @@ fn assessed(plans: Vec<Plan>, report: decisions::Settings) -> FleetState {
         entry.advice = run_sync(FindNextStep, &plan).map_or(FixSearch::NoFix, FixSearch::Fix);
     }
     fleet
+}
+
+/// The plan of a cluster after the user has chosen the offer at this position.
+fn choosing(decision: &Decision, position: usize) -> Plan {
+    let mut plan = Plan::clone(decision.entry.plan.as_ref().unwrap());
+    decision.offered[position].saver()(&mut plan.decision);
+    plan
 }
 
 /// The memory of each host, in the order of the plan.
@@ -56,21 +60,20 @@ fn the_totals_equal_the_sum_of_the_chosen_fixes() {
     let mut bought = (0, 0);
     for seed in seeds(&[], 40) {
         let random = &mut Random::new(seed);
-        let mut fleet = assessed(
-            (0..3).map(|index| plan_with_short_sum(3 * seed + index)).collect(),
-            Vec::new(),
-        );
-        let (mut settings, mut expected) = (Vec::new(), (0, 0));
+        let mut fleet =
+            assessed((0..3).map(|index| plan_with_short_sum(3 * seed + index)).collect());
+        let (mut decided, mut expected) = (Vec::new(), (0, 0));
         for decision in all(&fleet, &[]) {
-            let (key, choice) =
-                &decision.offered[random.below(decision.offered.len() as u64) as usize];
-            decisions::set(&mut settings, &[CHOICE, &decision.entry.name].concat(), key.clone());
-            if let super::Choice::Fix(rank, _) = choice {
-                let (hosts, kib) = difference(decision.entry.plan.as_ref().unwrap(), *rank);
+            let position = random.below(decision.offered.len() as u64) as usize;
+            decided.push((decision.index, choosing(&decision, position)));
+            if let super::Choice::Fix(rank, _) = decision.offered[position].choice {
+                let (hosts, kib) = difference(decision.entry.plan.as_ref().unwrap(), rank);
                 expected = (expected.0 + hosts, expected.1 + kib);
             }
         }
-        fleet.report_settings = settings;
+        for (index, plan) in decided {
+            fleet.update(&format!("f-{index}"), &Rc::new(plan));
+        }
         let list = shopping_list(&fleet, &all(&fleet, &[]));
         assert_eq!((list.hosts(), list.upgrades().kib()), expected, "seed {seed}: {list:?}");
         assert_eq!(list.total(), None);
@@ -98,31 +101,22 @@ fn full_cluster(vms: u32) -> Plan {
 }
 
 #[test]
-fn a_choice_survives_an_update_while_it_is_offered_and_is_marked_afterward() {
-    let host = "Buy 1 host of 256 GiB and 32 cores";
-    let settings = vec![
-        ("choice:c0".to_owned(), host.to_owned()),
-        ("note:c0".to_owned(), "In May".to_owned()),
-    ];
-    for (vms, hosts, outdated) in [(65, 1, None), (70, 1, None), (40, 0, Some(host))] {
-        let fleet = assessed(vec![full_cluster(vms)], settings.clone());
-        let decisions = all(&fleet, &[]);
-        assert_eq!((decisions[0].outdated, decisions[0].note), (outdated, "In May"), "{vms}");
-        assert_eq!(shopping_list(&fleet, &decisions).hosts(), hosts, "{vms}");
+fn a_purchase_applies_while_it_is_offered_and_nothing_replaces_it_afterward() {
+    let fleet = assessed(vec![full_cluster(65)]);
+    let first = all(&fleet, &[]).remove(0);
+    let host = first.offered.iter().position(|offer| offer.title.starts_with("Buy 1 host"));
+    let mut saved = choosing(&first, host.unwrap()).decision;
+    let by_title = headroom_model::model::Decision { choice: String::new(), ..saved.clone() };
+    saved.title += ", and move 3 VMs";
+    for (vms, hosts) in [(65, 1), (70, 1), (40, 0), (120, 0)] {
+        for decision in [&saved, &by_title] {
+            let fleet = assessed(vec![Plan { decision: decision.clone(), ..full_cluster(vms) }]);
+            let decisions = all(&fleet, &[]);
+            let list = shopping_list(&fleet, &decisions);
+            assert_eq!((list.hosts(), list.0.len() as u64), (hosts, hosts), "{vms}");
+            assert_eq!(decisions[0].outdated.is_some(), hosts == 0, "{vms}");
+            let lapse = lapse_sentence("c0", &saved, recommended_fix(&fleet.entries[0]));
+            assert_eq!(lapse.is_some(), hosts == 0, "{vms}");
+        }
     }
-}
-
-#[test]
-fn decisions_follow_a_renamed_cluster() {
-    let settings = vec![
-        ([CHOICE, "c0"].concat(), NO_CHANGE.to_owned()),
-        ([NOTE, "c1"].concat(), "Other".to_owned()),
-    ];
-    let mut fleet = assessed(vec![full_cluster(65); 2], settings);
-    let (id, plan) = fleet.plans_by_id().next().unwrap();
-    fleet.update(&id, &Rc::new(Plan { name: "North".to_owned(), ..Plan::clone(&plan) }));
-    assert_eq!(
-        Vec::from_iter(fleet.report_settings.iter().map(|(key, _)| key)),
-        ["choice:North", "note:c1"]
-    );
 }
