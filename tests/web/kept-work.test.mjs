@@ -31,11 +31,11 @@ async function download(page, control) {
 
 test('the list of plans follows another tab, and its commands use what is stored', async (t) => {
   const { page, context, served } = await start(t, plan('Mill', 20));
-  const address = new URL(page.url()).hash;
+  const [id] = /id=[^&]+/.exec(page.url());
   await chooseFromMenu(page, 'Check another cluster…');
   await page.locator('#host-size-1-count').fill('6');
   await chooseFromMenu(page, 'Plans in this browser…');
-  const { page: other } = await openPage(context, served, { hash: address.replace(/&.*/, '&/plan/vms') });
+  const { page: other } = await openPage(context, served, { hash: `#${id}&/plan/vms` });
   await other.locator('input[id$="---count"]').first().fill('95');
   await page.getByRole('button', { name: /^Rename: Mill, .* 96 VMs/ }).click();
   await page.locator('form:not([hidden]) input[aria-label="New name"]').fill('Forge');

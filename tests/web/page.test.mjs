@@ -357,8 +357,10 @@ test('a range from a spreadsheet goes into the table, which can be sorted and ch
   await keeps(page, '"vcpus":3');
   await page.keyboard.press('Control+z');
   await page.keyboard.press('Control+z');
-  await page.keyboard.press('Control+z');
   await page.getByRole('group', { name: 'VM zeta' }).waitFor({ state: 'detached' });
+  // The order belongs to the view, and the plan has kept its own.
+  await openView(page, 'plan');
+  await openView(page, 'plan/vms');
   assert.deepEqual((await names()).slice(0, 2), ['dc1', 'web01']);
   assert.equal(await vms.count(), 1);
   // With titles it is read as an inventory is, and stands below.

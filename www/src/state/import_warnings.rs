@@ -98,11 +98,9 @@ mod tests {
             (Action::OpenLink(Ok(plan.clone())), 0),
             (Action::CloseShared, 1),
             (Action::open(example::plan(), "the example"), 0),
+            (Action::UndoNotice, 1),
             (Action::Undo, 1),
-            (Action::Undo, 1),
-            (Action::Undo, 0),
-            (Action::Redo, 1),
-            (Action::Undo, 0),
+            (Action::UndoNotice, 0),
             (Action::Edit(Edit::AddHost), 0),
         ] {
             model = model.reduce(action);

@@ -108,15 +108,15 @@ mod tests {
         assert_eq!(**returned.plan(), *user_plan());
         assert!(!returned.document().history.can_undo());
         let undone = apply_actions(model, [Action::KeepCopy("Copy".to_owned()), Action::Undo]);
-        assert_eq!(**undone.plan(), *user_plan());
+        assert_eq!(undone.plan().name, "Copy");
     }
 
     #[test]
-    fn undoing_the_first_plan_returns_to_the_first_screen() {
-        let undone = apply_actions(initial_model(Some(Ok(user_plan())), None), [Action::Undo]);
+    fn only_the_notice_undoes_the_opening_of_a_plan() {
+        let kept = apply_actions(initial_model(Some(Ok(user_plan())), None), [Action::Undo]);
+        assert_eq!((kept.plan(), kept.can_undo()), (&user_plan(), false));
+        let undone = kept.reduce(Action::UndoNotice);
         assert_eq!((undone.has_cluster(), undone.route().key), (false, "new"));
-        let redone = undone.reduce(Action::Redo);
-        assert_eq!((redone.plan(), redone.route().key), (&user_plan(), "overview"));
     }
 
     #[test]
@@ -316,7 +316,7 @@ mod tests {
         let other = Action::open(Plan::clone(&user_plan()), "a plan");
         let model = Rc::new(initial_model(Some(Ok(Rc::new(example::plan()))), None));
         let model =
-            [edit, other, Action::Undo, Action::Undo].into_iter().fold(model, Model::reduce);
+            [edit, other, Action::UndoNotice, Action::Undo].into_iter().fold(model, Model::reduce);
         assert!(model.needs_assessment());
         assert!(assess(model).answers().is_some());
     }

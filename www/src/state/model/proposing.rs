@@ -257,7 +257,6 @@ mod tests {
             Action::Preview(move_all(&model, 2)),
             Action::Proposal(ProposalAction::Discard),
             Action::Proposal(ProposalAction::Complete),
-            Action::open(enlarged(), "another plan"),
         ] {
             let ended = model.clone().reduce(action);
             assert_ne!(proposed(&ended), proposed(&model));
@@ -265,6 +264,8 @@ mod tests {
             assert_eq!(proposed(&undone), proposed(&model));
             assert_eq!(proposed(&undone.reduce(Action::Redo)), proposed(&ended));
         }
+        let left = model.clone().reduce(Action::open(enlarged(), "another plan"));
+        assert_eq!(proposed(&left.reduce(Action::UndoNotice)), proposed(&model));
     }
 
     #[test]
