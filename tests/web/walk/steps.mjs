@@ -207,9 +207,9 @@ async function restoreVersion(app) {
   return edit(before, (after) => assert.deepEqual(renamed(after.plans[after.id]), version, 'The plan is not its version.'));
 }
 
-/** Renames a plan in the open list. */
-async function renameListed(app) {
-  if (!(await app.click('dialog button', '^Rename:'))) return {};
+/** Renames a plan in the open list, in one of these rows. */
+async function renameListed(app, rows = '.saved-row') {
+  if (!(await app.click(`dialog ${rows} button`, '^Rename:'))) return {};
   const input = await app.call('focus', 'dialog input', 0);
   const [id, name] = [input.replace('rename-', ''), app.random.pick(['My cluster', 'Berlin', app.newName()])];
   assert.ok(id in app.state.plans, 'The list has a deleted plan.');
@@ -247,7 +247,7 @@ async function workInTwoTabs(app) {
     if (input) await app.type(input, name);
     return { changes: () => [id], enters: [['cell', name]] };
   }));
-  return renameListed(app);
+  return renameListed(app, `.saved-row:has([id="rename-${id}"])`);
 }
 
 /** Opens a client report, and enters a choice, a note or a price. */
