@@ -161,7 +161,7 @@ fn varied_cluster(seed: u64) -> Plan {
 #[test]
 fn promises_of_schedulers_that_weigh_memory_hold_in_random_orders() {
     let (mut passing, mut faults) = (0, Vec::new());
-    for seed in seeds(&[700, 745, 820, 877], 150) {
+    for seed in seeds(&[340, 473, 700, 745, 820, 877, 1162, 1398, 1452, 1576, 1756, 1972], 150) {
         let (plan, random) = (varied_cluster(seed), &mut Random::new(seed + 1));
         let promised = promises(&plan, &analyze(&plan));
         passing += usize::from(!promised.is_empty());

@@ -270,6 +270,32 @@ impl Plan {
         !["", "Imported list", "Imported cluster", "My cluster"].contains(&self.name.trim())
     }
 
+    /// Whether it has a decision, or inputs of a report.
+    pub fn has_decisions(&self) -> bool {
+        !self.decision.is_empty() || !self.report.is_empty()
+    }
+
+    /// Removes both.
+    pub fn clear_decisions(&mut self) {
+        (self.decision, self.report) = Default::default();
+    }
+
+    /// Takes both from another version of the plan, unless this one has its own.
+    pub fn inherit_decisions(&mut self, other: &Plan) {
+        if !self.has_decisions() {
+            (self.decision, self.report) = (other.decision.clone(), other.report.clone());
+        }
+    }
+
+    /// Whether two plans are equal apart from both.
+    pub fn equals_without_decisions(&self, other: &Plan) -> bool {
+        if (&self.decision, &self.report) == (&other.decision, &other.report) {
+            return self == other;
+        }
+        let (decision, report) = (other.decision.clone(), other.report.clone());
+        Plan { decision, report, ..self.clone() } == *other
+    }
+
     /// The names of all affinity and anti-affinity rules and groups.
     pub fn rule_names(&self) -> BTreeSet<String> {
         let names = self.vms.iter().flat_map(VmGroup::rule_names);

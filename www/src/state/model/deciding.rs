@@ -38,7 +38,7 @@ impl Model {
             FleetState::new(Export { members, ..Export::default() }, "", None)
         });
         alone.set_plan(0, &plan);
-        alone.source_name = format!("“{}”", crate::library::display_name(&plan)).into();
+        alone.source_name = format!("“{}”", plan.name).into();
         alone.report_settings.clone_from(&plan.report);
     }
 

@@ -63,16 +63,22 @@ impl<'a, 'e> Runner<'a, 'e> {
         engine.run_in(model, &[others, starts].concat(), failed, budget)
     }
 
-    /// The margins of orders in which the largest VM of each priority starts after the others.
-    pub(super) fn with_largest_last(
+    /// The margins of orders in which the largest VM of each priority starts after the others. On Proxmox VE,
+    /// every second order is wholly random, because CPU shares can send an early VM to a full node.
+    pub(super) fn sample(
         &self,
         starts: &Starts,
         budget: &mut Budget,
     ) -> impl Iterator<Item = Result<i64, Judgment>> {
         let (first, last) = starts.split_off_largest();
-        let mut shuffler = Shuffler::new(first.clone());
+        let (mut shuffler, shuffled) = (Shuffler::new(first.clone()), first.clone());
         let orders = [first].into_iter().chain(repeat_with(move || shuffler.shuffle().to_vec()));
-        orders.map(move |first| self.run(&[&first[..], &last].concat(), budget))
+        let mut whole = Shuffler::new([shuffled, last.clone()].concat());
+        let mixes = matches!(self.model, SchedulerModel::Proxmox(_));
+        orders.enumerate().map(move |(count, first)| match count % 2 {
+            1 if mixes => self.run(whole.shuffle(), budget),
+            _ => self.run(&[&first[..], &last].concat(), budget),
+        })
     }
 
     /// Simulates this many orders in which the running VMs are shuffled too.

@@ -95,8 +95,7 @@ impl Engine<'_> {
         let mut is_covered = cover == Cover::WithSample;
         for model in self.undirected_models() {
             let runner = Runner::new(self, model, failed);
-            is_covered &=
-                self.sample(runner.with_largest_last(&starts, budget).take(1 + shuffles), failed)?;
+            is_covered &= self.sample(runner.sample(&starts, budget).take(1 + shuffles), failed)?;
             if is_interleaved && (is_covered || orders.is_some()) {
                 let affordable = MAX_EXHAUSTIVE_STARTS / self.layout.cluster.vms.len().max(1);
                 runner.shuffle_all(affordable.min(SHUFFLED_ORDERS), budget)?;
@@ -120,8 +119,8 @@ impl Engine<'_> {
         Ok(())
     }
 
-    /// Simulates orders that end with the largest VM. Returns whether they leave the margin that the
-    /// scheduler needs: on Proxmox VE, twice the greatest difference between them.
+    /// Returns whether the sampled orders leave the margin that the scheduler needs: on Proxmox VE, twice
+    /// the greatest difference between them, and at least the smallest VM.
     fn sample(
         &self,
         margins: impl Iterator<Item = Result<i64, Judgment>>,
@@ -135,7 +134,8 @@ impl Engine<'_> {
                 return Ok(true);
             }
         }
-        Ok(least >= 2 * (most - least))
+        let smallest = self.restarting(failed).map(RestartBatch::memory).min().unwrap_or(0);
+        Ok(least >= (2 * (most - least)).max(smallest))
     }
 
     /// The amount of memory by which the order can plausibly change a host's load: the largest
@@ -168,17 +168,12 @@ impl Engine<'_> {
         if bound.as_ref().is_some_and(|bound| bound.clears(failed)) {
             return Cover::Full;
         }
-        if self.layout.simulator.effective.scheduler == Scheduler::PacemakerMinimal {
-            // A VM with a rule may start out of turn, and on another node than the first.
-            let ruled = self.layout.batches.iter().flatten().filter(|batch| !is_free(batch));
-            let margin = ruled.map(RestartBatch::memory).max().unwrap_or(0);
-            if first_fit::holds(&self.layout, failed, margin) {
-                return if self.is_covered_by_guarantee() {
-                    Cover::Full
-                } else {
-                    Cover::WithSample
-                };
-            }
+        if self.layout.simulator.effective.scheduler == Scheduler::PacemakerMinimal
+            && self.is_covered_by_guarantee()
+            && self.restarting(failed).all(is_free)
+            && first_fit::holds(&self.layout, failed)
+        {
+            return Cover::Full;
         }
         if bound.is_some() && cib.rule_count() > 0 {
             return Cover::None;

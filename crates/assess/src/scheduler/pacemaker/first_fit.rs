@@ -11,8 +11,8 @@ use headroom_solver::cluster::{Dimension, HostIndex, Size};
 
 use crate::scheduler::layout::Layout;
 
-/// Whether each restarting VM finds a node, even if the others needed `margin` more memory.
-pub(in crate::scheduler) fn holds(layout: &Layout, failed: &[HostIndex], margin: i64) -> bool {
+/// Whether each restarting VM finds a node.
+pub(in crate::scheduler) fn holds(layout: &Layout, failed: &[HostIndex]) -> bool {
     let batches = Vec::from_iter(failed.iter().flat_map(|host| &layout.batches[*host]));
     let mut nodes = Vec::from_iter(layout.hard.open_hosts().filter(|host| !failed.contains(host)));
     sort_by_key(&mut nodes, |host| layout.simulator.nodes[*host].name_rank);
@@ -26,15 +26,15 @@ pub(in crate::scheduler) fn holds(layout: &Layout, failed: &[HostIndex], margin:
     let mut sizes = Vec::from_iter(batches.iter().map(|batch| batch.memory()));
     sort_by_key(&mut sizes, |size| -size);
     let mut victims = (0..sizes.len()).filter(|at| *at == 0 || sizes[*at] != sizes[at - 1]);
-    is_simple && victims.all(|victim| !may_strand(&free, &sizes, victim, margin))
+    is_simple && victims.all(|victim| !may_strand(&free, &sizes, victim))
 }
 
 /// `sizes` are descending, and `victim` is a position among them.
-fn may_strand(free: &[i64], sizes: &[i64], victim: usize, margin: i64) -> bool {
+fn may_strand(free: &[i64], sizes: &[i64], victim: usize) -> bool {
     let mut rivals =
         sizes.iter().enumerate().filter(|(at, _)| *at != victim).map(|(_, size)| *size);
     // The nodes from some node on need `needed`. The largest rivals supply it, down to the size `smallest`.
-    let (mut needed, mut supplied, mut smallest) = (0, margin, sizes[victim]);
+    let (mut needed, mut supplied, mut smallest) = (0, 0, sizes[victim]);
     free.iter().rev().all(|free| {
         needed += (free - smallest + 1).max(0);
         while supplied < needed {

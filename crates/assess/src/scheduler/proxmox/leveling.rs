@@ -6,12 +6,13 @@
 //! that, no order overloads a node.
 //!
 //! Allowances can add up if a guest's share of the CPUs outweighs its share of the memory, or if the
-//! nodes have different ratios of both. Memory alone then does not decide.
+//! nodes have different ratios of both. On idle nodes, the first guests also make large relative
+//! differences in the CPU shares. Memory alone then does not decide.
 
 use super::bound::MinMax;
 use headroom_solver::cluster::{Dimension, HostIndex, VmIndex};
 
-use super::Manager;
+use super::{Manager, Score};
 use crate::scheduler::layout::Layout;
 use crate::scheduler::sum_test::common_divisor;
 use crate::scheduler::topsis::{CPU, MEMORY, PEAK_WEIGHTS};
@@ -73,9 +74,10 @@ impl Manager {
         // The others, by their configured memory. Each has at least `per_demand` of it for its demand.
         let (mut others, mut step, mut per_demand) = (0, 0, f64::INFINITY);
         let (size, mut widest) = (self.guests[last].memory, 0.0_f64);
-        let mut is_by_memory = online.iter().all(|host| {
-            (nodes[*host].cpus, nodes[*host].installed) == (first.cpus, first.installed)
-        });
+        let mut is_by_memory = self.score == Score::Configured
+            && online.iter().all(|host| {
+                (nodes[*host].cpus, nodes[*host].installed) == (first.cpus, first.installed)
+            });
         for vm in services() {
             let guest = self.guests[vm];
             let share = |kib: i64| kib as f64 / first.installed as f64;
