@@ -67,6 +67,8 @@ impl Model {
             let decision = take_decision(&mut fleet.report_settings, &entry.name);
             adopted.extend(decision.map(|decision| (cluster_id(&fleet.id, index), decision)));
         }
+        // The stored fleet file may have them too, and must not bring them back.
+        fleet.update_count += u32::from(!adopted.is_empty());
         for (id, decision) in adopted {
             self.annotate(id, &|plan| plan.decision = decision.clone());
         }

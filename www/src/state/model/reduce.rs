@@ -9,7 +9,8 @@ use crate::routes::Section;
 use crate::state::panels::route_of;
 use crate::state::rows::remap_host_numbers;
 use crate::state::{
-    Action, Edit, FormDraft, Notice, NoticeButton, Patch, ProposalAction, ProposedChange, ViewState,
+    Action, Edit, FleetAction, FormDraft, Notice, NoticeButton, Patch, ProposalAction,
+    ProposedChange, ViewState,
 };
 
 /// Each of these applies a patch to the current state, and reduces the actions that result.
@@ -39,6 +40,21 @@ impl Model {
     }
 }
 
+/// Whether undoing an earlier update of the fleet would also discard what this action does.
+fn changes_fleet(action: &Action) -> bool {
+    use FleetAction::{Add, Decide, EditReport, Import, Reloaded, Report};
+    match action {
+        Action::Visit(visit) => visit.fleet.is_some(),
+        Action::Fleet(action) => {
+            matches!(
+                action,
+                Import(_) | Add(_) | Reloaded(_) | EditReport(_) | Report(_) | Decide(..)
+            )
+        }
+        _ => matches!(action, Action::Merge(..) | Action::Deleted(_) | Action::Reset),
+    }
+}
+
 impl Reducible for Model {
     type Action = Action;
 
@@ -55,6 +71,9 @@ impl Reducible for Model {
             model.epoch += 1;
             model.is_typing = false;
             model.focus_target = None;
+        }
+        if model.before_update.is_some() && changes_fleet(&action) {
+            model.expire_notices();
         }
         match action {
             Action::Edit(edit) => model.edit(&edit),
