@@ -273,7 +273,7 @@ async function decide(app) {
     changes: (after) => Object.keys(after.plans),
     replaces: input ? [field] : [],
     enters: input ? [[field, text]] : [],
-    check: (after) => Object.keys(before.plans).forEach((id) => assert.deepEqual(facts(after.plans[id]), facts(before.plans[id]), 'A decision has changed a cluster.')),
+    check: (after) => assert.deepEqual(...[after, before].map(({ plans }) => Object.keys(before.plans).map((id) => facts(plans[id]))), 'A decision has changed a cluster.'),
   };
 }
 

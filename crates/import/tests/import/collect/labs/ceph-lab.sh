@@ -3,10 +3,12 @@
 # a pool with Ceph's default min_size still accepts writes. One data chunk means replication.
 # With MONITORS, that many monitors run instead of one, and they fail instead of the OSDs.
 # Usage, as root: unshare --net --pid --fork --mount-proc ceph-lab.sh EMPTY_FOLDER HOSTS DATA_CHUNKS [MONITORS]
+# shellcheck disable=SC2154 # ceph-start.sh sets the arrays.
 set -eu
 [ $$ = 1 ]
 cd "$1"
 exec 3>&1 >&2
+# shellcheck source=/dev/null
 . "$(dirname "$0")/ceph-start.sh" "$2" "${4:-1}"
 if [ "$3" = 1 ]; then
   ceph osd pool create vms 1 --size "$2"
