@@ -30,7 +30,7 @@ test('calibration learns only what a log shows', async (t) => {
   const [result, effect] = ['.calibrate-result', '.migration-effect'].map((selector) => page.locator(selector));
 
   await t.test('a drain at the speed of the plan changes nothing', async () => {
-    await log.fill(events('mail', 0, 72) + events('files', 0, 72));
+    await log.fill(events('mail', 0, 42) + events('files', 0, 42));
     await read.click();
     await result.getByText(/2 migrations shared the link.*The plan keeps its rate/).waitFor();
     assert.equal(await apply.count(), 0);

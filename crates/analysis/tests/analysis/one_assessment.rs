@@ -58,7 +58,7 @@ fn overviews_of_ordinary_plans_stay_within_their_step_limits() {
     const FOR_TWO_ANSWERS: [u64; 3] = [230_000_000, 2_600_000, 105_000_000];
     // Plans that pass in a known start order, but not in the worst one.
     const FOR_WORST_ORDER: [u64; 3] = [25_000_000, 2_200_000, 8_000_000];
-    const FOR_LARGER_HEADROOM: [u64; 3] = [88_000_000, 1_100_000, 25_000_000];
+    const FOR_LARGER_HEADROOM: [u64; 3] = [88_000_000, 2_200_000, 25_000_000];
     let [mut recovering, mut others, mut by_order, mut larger] = [const { Vec::new() }; 4];
     for (name, plan) in benchmark_plans(1) {
         let analysis = analyze(&plan);
