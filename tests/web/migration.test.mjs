@@ -12,6 +12,8 @@ Memory total: 4.016 GiB
 Memory bandwidth: 421.000 MiB/s
 Total downtime: 92 ms
 Setup time: 8 ms`;
+const HYPER_V_LOG = `"5/18/2026 09:00:00 AM","The Virtual Machine Management service initiated the live migration of virtual machine 'dc1' to destination host 'hv02' (VMID 7A)."
+"5/18/2026 09:00:20 AM","The Virtual Machine Management service successfully completed the live migration of virtual machine 'dc1' with a blackout time of 0.8 seconds (VMID 7A)."`;
 
 test('the calculator states its basis and takes the input that it asks for', async (t) => {
   const hash = '#/calculator&platform=xenserver-9&memory=64&link=25&workload=general';
@@ -97,6 +99,10 @@ test('the migration times of a cluster', async (t) => {
     await page.getByRole('alert').getByText('No completed live migration was found').waitFor();
     assert.equal(await log.inputValue(), 'not a log');
     await log.fill(LIBVIRT_LOG);
+    await read.click();
+    await settled(page);
+    assert.equal(await page.getByRole('button', { name: 'Apply these values' }).count(), 0, 'the log is from another platform');
+    await log.fill(HYPER_V_LOG);
     await read.click();
     await page.getByRole('button', { name: 'Apply these values' }).click();
     await page.getByRole('link', { name: 'See the new times' }).click();
