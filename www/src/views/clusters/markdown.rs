@@ -1,5 +1,6 @@
 //! The fleet as Markdown, with the checks, the memory use and the fixes.
 
+use headroom_model::base::words::list;
 use headroom_output::export::markdown;
 use headroom_text::report::blocks::Block;
 use headroom_text::report::inventory_sentence;
@@ -21,10 +22,14 @@ pub fn render(clusters: &FleetState) -> Option<String> {
     let date = inventory_sentence(fleet.clusters.iter().map(|cluster| cluster.inventory_date));
     let summary = [table.headline].into_iter().chain(date).chain(changes).map(Block::Note);
     // The replacement options are calculated only for the client report.
-    let mut decisions = chosen::all(clusters, &[]);
-    for decision in &mut decisions {
-        decision.outdated.take_if(|stored| stored.choice.starts_with(chosen::OPTION));
-    }
+    let (replaced, decisions): (Vec<_>, Vec<_>) =
+        chosen::all(clusters, &[]).into_iter().partition(|decision| {
+            decision.outdated.is_some_and(|stored| stored.choice.starts_with(chosen::OPTION))
+        });
+    let omission = (!replaced.is_empty()).then(|| {
+        let names = list(replaced.iter().map(|decision| &decision.entry.name), usize::MAX);
+        format!("This leaves out the replacement of {names}, which is in the client report.")
+    });
     let list = chosen::shopping_list(clusters, &decisions);
     let purchases = format!("{} {}", list.summary(), findings::purchase_caveats(&decisions));
     let rows = list.cells(|amount| amount.to_string()).into_iter().map(Vec::from);
@@ -35,7 +40,8 @@ pub fn render(clusters: &FleetState) -> Option<String> {
         Block::Table(findings::overview_table(&decisions)),
         Block::Note(findings::legend(&decisions)),
     ];
-    let steps = steps.into_iter().chain(findings::busy_clusters(&decisions).map(Block::Note));
+    let steps = omission.map(Block::Note).into_iter().chain(steps);
+    let steps = steps.chain(findings::busy_clusters(&decisions).map(Block::Note));
     let steps = steps.chain(decisions.iter().filter_map(fix_details)).chain(items);
     let sections = [
         ("Clusters", summary.chain(table.blocks).collect()),
